@@ -98,7 +98,7 @@ pub(crate) fn diagnose(options: &Options) -> Result<Ending> {
         )?;
         writeln!(out)?;
     } else if let Some(gate) = &gate {
-        print(&mut out, &diagnosis::report::lines::gate(gate, &report))?;
+        print(&mut out, &diagnosis::report::lines::verdict(gate, &report))?;
     } else {
         print(&mut out, &diagnosis::report::lines::diagnosis(&report))?;
     }

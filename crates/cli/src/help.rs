@@ -1,5 +1,5 @@
-//! What `--help` says besides the options, and what is made of the same definitions: manual pages
-//! and completions.
+//! The extra text of `--help`, and the manual pages and shell completions that are generated from
+//! the same definitions.
 
 use std::ffi::OsStr;
 

@@ -71,7 +71,7 @@ impl Options {
     fn selected(&self) -> Result<Vec<(String, Lesson, Vec<u32>)>> {
         let variants = self.variant.map_or_else(|| (0..self.variants).collect(), |one| vec![one]);
         let mut selected =
-            Vec::from_iter(self.lessons.iter().map(|it| (it.clone(), variants.clone())));
+            Vec::from_iter(self.lessons.iter().map(|lesson| (lesson.clone(), variants.clone())));
         if self.drills.is_some() || self.tickets.is_some() {
             let drills = (1..=self.drills.unwrap_or(0)).map(Number::Drill);
             let tickets = (1..=self.tickets.unwrap_or(0)).map(Number::Ticket);
@@ -83,7 +83,9 @@ impl Options {
         } else if selected.is_empty() {
             let lessons = course::parts().into_iter().flat_map(|part| part.lessons);
             let drills = library::DRILLS.iter().map(|id| (*id).to_owned());
-            selected.extend(lessons.map(|it| it.id).chain(drills).map(|id| (id, variants.clone())));
+            selected.extend(
+                lessons.map(|lesson| lesson.id).chain(drills).map(|id| (id, variants.clone())),
+            );
         }
         let mut opened = Vec::new();
         for (name, variants) in selected {

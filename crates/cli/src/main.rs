@@ -1,4 +1,7 @@
 //! `regionscope`: the simulation on the command line, with the same crates as the page.
+//!
+//! Start at [`What`], which lists the subcommands. Most have a module with their `Options` and a
+//! function that returns an [`Ending`]. Files are written through `output.rs`.
 
 mod bundle;
 mod checks;
@@ -113,14 +116,14 @@ enum What {
     Man(help::Man),
 }
 
-/// How a command ended that did what it was asked to.
+/// The result of a command that ran without an error, which decides the exit code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Ending {
     /// As expected; exit code 0.
     AsExpected,
-    /// Not as expected, and what is not has been printed; exit code 1.
+    /// Not as expected, and the differences have been printed; exit code 1.
     NotAsExpected,
-    /// Too little was given to say which; exit code 2.
+    /// The input does not suffice for a verdict; exit code 2.
     NotEnoughData,
     /// The output was closed before all input was read, so there is no verdict; exit code 141.
     OutputClosed,
@@ -134,7 +137,7 @@ impl Ending {
 
 const NOT_ENOUGH_DATA: u8 = 2;
 
-/// clap's own code for wrong usage is 2, too, so `sysexits.h` gives ours.
+/// `EX_USAGE` of `sysexits.h`. clap's own code for wrong usage is 2, which is taken.
 const WRONG_USAGE: u8 = 64;
 
 /// The status that a shell reports for a program that SIGPIPE has ended.
@@ -144,6 +147,7 @@ fn main() -> ExitCode {
     if jq_process::is_child() {
         return jq_process::child_main();
     }
+
     CompleteEnv::with_factory(Arguments::command).complete();
     let ending = match Arguments::try_parse() {
         Ok(arguments) => {
@@ -159,6 +163,7 @@ fn main() -> ExitCode {
             terminal::checked(help.print()).map(|()| Ending::AsExpected).map_err(Into::into)
         }
     };
+
     match terminal::finish().and(ending) {
         Ok(Ending::AsExpected) => ExitCode::SUCCESS,
         Ok(Ending::NotAsExpected) => ExitCode::FAILURE,

@@ -68,7 +68,7 @@ impl Connection {
     /// sent yet.
     pub(crate) fn open(&self) -> Result<Pd> {
         let list = self.pd.as_deref().unwrap_or_default().split(',').map(str::trim);
-        let addresses = list.filter(|address| !address.is_empty()).map(|it| self.url(it));
+        let addresses = list.filter(|address| !address.is_empty()).map(|address| self.url(address));
         let addresses = addresses.collect::<Result<Vec<String>>>()?;
         ensure!(!addresses.is_empty(), "`--pd` needs an address, such as http://10.0.1.10:2379");
         let config =

@@ -1,4 +1,4 @@
-//! What the program is at, on the terminal's last line, where it takes longer than a second.
+//! A progress line at the bottom of the terminal, for work that takes longer than a second.
 
 use std::io::{IsTerminal, Write};
 #[expect(clippy::disallowed_types, reason = "how long a person waits is no simulated time")]
@@ -8,11 +8,11 @@ use sim::Millis;
 use view::Lang;
 use view::words::clock::Elapsed;
 
-/// Milliseconds without a word, and between two.
+/// The delay before the line first appears, and the interval between redraws.
 const PATIENCE_MS: u128 = 1_000;
 const REDRAWN_EVERY_MS: u128 = 200;
 
-/// The line. It is on standard error, and only if that is a terminal.
+/// The progress line. It is drawn on standard error, and only if that is a terminal.
 #[expect(clippy::disallowed_types, reason = "how long a person waits is no simulated time")]
 pub(crate) struct Progress {
     began: Instant,
@@ -27,7 +27,7 @@ impl Progress {
         Progress { began: Instant::now(), drawn_at_ms: None, is_terminal }
     }
 
-    /// A run is here now, and goes until a moment.
+    /// Shows that a run has reached the simulated time `now`, of `until`.
     pub(crate) fn of_run(&mut self, now: Millis, until: Millis) {
         self.tell(|_| {
             let percent = now.0 * 100 / until.0.max(now.0).max(1);
@@ -35,7 +35,7 @@ impl Progress {
         });
     }
 
-    /// So many bytes of files have been read, of all.
+    /// Shows that `done` of `all` bytes of the input files have been read.
     pub(crate) fn of_reading(&mut self, done: u64, all: u64) {
         self.tell(|_| {
             let percent = done * 100 / all.max(done).max(1);
@@ -43,7 +43,7 @@ impl Progress {
         });
     }
 
-    /// Advice is still being looked for. How long that takes is not known.
+    /// Shows how long the search for advice has taken. Its total time is not known.
     pub(crate) fn of_search(&mut self) {
         let what = Lang::En.text("advice-pending");
         self.tell(|waited_ms| format!("{what}  {} s", waited_ms / 1_000));
@@ -54,13 +54,14 @@ impl Progress {
         self.began.elapsed().as_millis()
     }
 
-    /// Shows a text, which is made from the milliseconds so far, if the line is due to be drawn.
+    /// Redraws the line if that is due. `text` gets the milliseconds since the start.
     pub(crate) fn tell(&mut self, text: impl FnOnce(u128) -> String) {
         if !self.is_terminal {
             return;
         }
         let waited = self.waited_ms();
-        if self.drawn_at_ms.map_or(PATIENCE_MS, |at| at + REDRAWN_EVERY_MS) <= waited {
+        let due_ms = self.drawn_at_ms.map_or(PATIENCE_MS, |drawn_at| drawn_at + REDRAWN_EVERY_MS);
+        if waited >= due_ms {
             self.drawn_at_ms = Some(waited);
             self.draw(&text(waited));
         }
@@ -73,7 +74,7 @@ impl Progress {
     }
 }
 
-/// The line goes when the answer comes.
+/// Clears the line before the result is printed.
 impl Drop for Progress {
     fn drop(&mut self) {
         if self.drawn_at_ms.is_some() {

@@ -136,7 +136,7 @@ pub(crate) fn print_behaviors(
 ) -> io::Result<()> {
     writeln!(out, "    {}", behaviors.heading(Lang::En))?;
     let changes = behaviors.changes(from, to, Lang::En);
-    changes.iter().try_for_each(|it| writeln!(out, "{}", wrapped(it, "    - ", "      ")))
+    changes.iter().try_for_each(|change| writeln!(out, "{}", wrapped(change, "    - ", "      ")))
 }
 
 /// A text in lines that fit the terminal.
@@ -148,7 +148,8 @@ pub(crate) fn wrapped(text: &str, first: &str, others: &str) -> String {
 
 fn report(id: &str, comparison: &Comparison, question: &Question<'_>, present: Release) -> Value {
     let common = comparison.common();
-    let names = |releases: &[Release]| Vec::from_iter(releases.iter().map(|it| it.name()));
+    let names =
+        |releases: &[Release]| Vec::from_iter(releases.iter().map(|release| release.name()));
     let group = |group: &Group| {
         let facts = group.outcome.facts().into_iter().flatten().map(|it| {
             let mut fact = fact(it);

@@ -160,13 +160,13 @@ fn render_story(saved: Saved, options: &Options) -> Result<Ending> {
 }
 
 fn has_ending(path: &Path, ending: &str) -> bool {
-    path.extension().is_some_and(|it| it.eq_ignore_ascii_case(ending))
+    path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case(ending))
 }
 
 /// Whether RegionScope made this file. Only an image has a mark that tells.
 fn is_own(path: &Path) -> bool {
     let has_mark =
-        |old: Vec<u8>| old.windows(MARK.len()).take(1_000).any(|it| it == MARK.as_bytes());
+        |old: Vec<u8>| old.windows(MARK.len()).take(1_000).any(|window| window == MARK.as_bytes());
     fs::read(path).is_ok_and(has_mark)
 }
 

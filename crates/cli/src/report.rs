@@ -1,4 +1,4 @@
-//! How a world stands in the end, in lines that `run` prints below each other and `contrast` side
+//! The final state of a cluster, as lines that `run` prints one below the other and `contrast` side
 //! by side.
 
 use std::collections::BTreeSet;

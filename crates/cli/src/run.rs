@@ -1,5 +1,5 @@
-//! `regionscope run`: a scenario in one release, as a terminal shows it, and how the cluster stands
-//! in the end.
+//! `regionscope run`: plays a scenario in one release, and prints each command with its answer, and
+//! the cluster's final state.
 
 use std::io::{self, Write};
 
@@ -82,17 +82,20 @@ pub(crate) fn run(options: &Options) -> Result<Ending> {
     let world = WorldSummary::of(&run.worlds()[0].cluster, run.worlds()[0].release);
     let expected = Expected::of(&run);
     let commands = transcript.take();
+
     let mut failures = failed_lines(&commands, options.strict);
     if options.strict {
         failures.extend(substitutions(&run, options));
         failures.extend(other_cluster_names(run.scenario()));
         let broken = world.invariants.broken.first();
         failures.extend(broken.map(|broken| format!("broken invariant: {broken}")));
-        let is_checked = !expected.is_empty() || commands.iter().any(|at| !at.checks.is_empty());
+        let is_checked =
+            !expected.is_empty() || commands.iter().any(|exchange| !exchange.checks.is_empty());
         if has_checks(&run) && !is_checked {
             failures.push("no `expect` or `check` of the scenario applies to this run".to_owned());
         }
     }
+
     let mut out = terminal::stdout();
     if options.json {
         let (scenario, seed) = (run.scenario().id.as_str(), run.seed());
@@ -113,6 +116,7 @@ pub(crate) fn run(options: &Options) -> Result<Ending> {
         }
     }
     out.flush()?;
+
     if source::is_whole(&run)
         && let Some(warning) = checks::unexpected_outage(&run)
     {
@@ -150,12 +154,12 @@ pub(crate) fn failed_lines(commands: &[Exchange], strict: bool) -> Vec<String> {
     failures
 }
 
-/// The unknown releases for which this run has simulated others.
+/// A failure for each unknown release in whose place this run has simulated another.
 fn substitutions(run: &Run, options: &Options) -> Vec<String> {
     let failure =
         |name: &str| format!("{name} is not known here, so this run proves nothing of it");
     let mut failures = Vec::new();
-    if let Some((_, name)) = options.tikv.as_ref().filter(|(_, it)| is_unknown_release(it)) {
+    if let Some((_, name)) = options.tikv.as_ref().filter(|(_, name)| is_unknown_release(name)) {
         failures.push(failure(name));
     }
     let scenario = run.scenario();
@@ -181,7 +185,7 @@ fn has_checks(run: &Run) -> bool {
     !run.scenario().expectations.is_empty() || lines.any(|line| !line.checks.is_empty())
 }
 
-/// Prints what was typed and answered, and between it the log, where it is asked for.
+/// Prints the commands and their answers, interleaved with the log lines that were asked for.
 fn print_events(
     out: &mut impl Write,
     run: &Run,
@@ -190,7 +194,8 @@ fn print_events(
 ) -> io::Result<()> {
     let cluster = &run.worlds()[0].cluster;
     let knobs = cluster.knobs();
-    let (mut exchanges, mut step) = (exchanges.into_iter().peekable(), None);
+    let mut exchanges = exchanges.into_iter().peekable();
+    let mut step = None;
     let events = if options.wants_log() { cluster.events() } else { &[] };
     for event in events {
         while let Some(exchange) = exchanges.next_if(|typed| typed.at_ms <= event.at.0) {

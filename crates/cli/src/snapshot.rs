@@ -138,10 +138,12 @@ impl Download {
             Ok(answer) => (answer, None),
             Err(error) => (Err(error.to_string()), Some(error.to_string())),
         };
-        let members = health.as_ref().ok().and_then(|it| serde_json::from_slice(it).ok());
+        let members = health.as_ref().ok().and_then(|body| serde_json::from_slice(body).ok());
         let members: Vec<Member> = members.unwrap_or_default();
         self.add(HEALTH.0, health);
-        let down = Vec::from_iter(members.iter().filter(|it| !it.health).map(|it| &*it.name));
+        let down = Vec::from_iter(
+            members.iter().filter(|member| !member.health).map(|member| &*member.name),
+        );
         if !down.is_empty() && 2 * down.len() >= members.len() {
             let down = down.join(", ").replace(char::is_control, " ");
             bail!("PD has no majority without these members: {down}");
@@ -152,7 +154,8 @@ impl Download {
         self.without_health = unreached;
         let mut requests = VecDeque::from(OPTIONAL);
         while let Some((name, path)) = requests.pop_front() {
-            let answer = pd.get(path, Patience::SHORT).unwrap_or_else(|it| Err(it.to_string()));
+            let answer =
+                pd.get(path, Patience::SHORT).unwrap_or_else(|error| Err(error.to_string()));
             let evicts =
                 |answer: &Vec<u8>| String::from_utf8_lossy(answer).contains("evict-leader");
             if name == SCHEDULERS && answer.as_ref().is_ok_and(evicts) {

@@ -1,4 +1,4 @@
-//! Whether a story does what it says. A published picture of a step that failed would mislead.
+//! Checks that a story does what it says. A published picture of a failed step would mislead.
 
 use anyhow::Result;
 use scenario::story::{Look, Subject};
@@ -67,9 +67,9 @@ fn flaws(scenario: &Scenario, release: Release) -> Result<Flaws> {
         run.finish_script();
         for exchange in transcript.take() {
             // A wait in vain, or a query that finds nothing, is how a story shows an absence.
-            let issued = run.issued().iter().rfind(|it| it.origin == exchange.origin);
-            let is_refused =
-                issued.is_some_and(|it| matches!(it.outcomes[0], Some(Outcome::Refused(_))));
+            let issued = run.issued().iter().rfind(|issued| issued.origin == exchange.origin);
+            let is_refused = issued
+                .is_some_and(|issued| matches!(issued.outcomes[0], Some(Outcome::Refused(_))));
             let failed = failed_lines(std::slice::from_ref(&exchange), is_refused);
             if is_refused && exchange.fails_unexpectedly() {
                 flaws.refusals.push((exchange.origin, failed[0].clone()));
@@ -138,13 +138,15 @@ fn missing(look: &Look, cluster: &Cluster) -> Vec<String> {
         missing.push(format!("there is no store {store}, only {}", known.join(", ")));
     }
     if let Subject::Tables(names) = &look.subject {
-        let was_there = |name: &str| cluster.setup().tables.iter().any(|it| it.name == name);
-        for name in names.iter().filter(|it| cluster.tidb().table(it).is_none() && !was_there(it)) {
+        let was_there = |name: &str| cluster.setup().tables.iter().any(|table| table.name == name);
+        for name in
+            names.iter().filter(|name| cluster.tidb().table(name).is_none() && !was_there(name))
+        {
             missing.push(format!("there is no table {name}"));
         }
     }
     if let Some(id) = look.open {
-        let was_there = cluster.setup().regions.iter().any(|it| it.region.id == id);
+        let was_there = cluster.setup().regions.iter().any(|setup| setup.region.id == id);
         if !was_there && cluster.newest_region(id).is_none() && cluster.pd().region(id).is_none() {
             missing.push(format!("there is no Region {id}"));
         }

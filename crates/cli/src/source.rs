@@ -1,4 +1,4 @@
-//! Where a scenario comes from, and how it is played.
+//! Loads the scenario that a command names (an incident, a file or a link), and plays it.
 
 use std::fs::File;
 use std::io;
@@ -49,7 +49,7 @@ impl Language {
     }
 }
 
-/// What a run keeps of the world of a release.
+/// The entry in a run's record for a cluster of this release.
 pub(crate) fn world(release: Release) -> (Option<Release>, Knobs) {
     (Some(release), release.knobs())
 }
@@ -62,13 +62,13 @@ impl Source {
         Ok(saved)
     }
 
-    /// The same in one world: of this release, or else of the first one that it has.
+    /// Loads the run with a single cluster: of this release, or else of its first one.
     pub(crate) fn load_in(&self, release: Option<Release>) -> Result<Saved> {
         Ok(only_in(self.load()?, release))
     }
 }
 
-/// A run in one cluster: of this release, or else of the first one that it has.
+/// Reduces a run to a single cluster: of this release, or else of its first one.
 pub(crate) fn only_in(mut saved: Saved, release: Option<Release>) -> Saved {
     saved.record.keep_clusters(1);
     if let Some(release) = release {
@@ -99,12 +99,12 @@ impl Playback {
         Ok(Playback { run, replay, awaits_script: is_whole && until.is_none() })
     }
 
-    /// Plays it to its end, and looks at it once a simulated second.
-    pub(crate) fn finish(mut self, mut look: impl FnMut(&Run)) -> Played {
+    /// Plays the run to its end, and calls `observe` at least once per simulated second.
+    pub(crate) fn finish(mut self, mut observe: impl FnMut(&Run)) -> Played {
         let mut progress = Progress::begin();
         loop {
             let next = self.replay.next(&mut self.run);
-            look(&self.run);
+            observe(&self.run);
             progress.of_run(self.run.now(), self.replay.until());
             let second = self.run.now().after(SECOND);
             match next {
@@ -113,12 +113,13 @@ impl Playback {
                 None => break,
             }
         }
-        // A run may also end exactly at the limit.
+
+        // A limit only cuts the run short if there was more to play.
         let outcomes = self.run.issued().last().into_iter().flat_map(|issued| &issued.outcomes);
         let was_waiting =
             outcomes.flatten().any(|outcome| matches!(outcome, Outcome::NotReached(_)));
         let had_more = self.run.now() < self.replay.until() || self.awaits_script && was_waiting;
-        let limit = self.run.limit().filter(|_| had_more);
+        let limit = if had_more { self.run.limit() } else { None };
         drop(progress);
         if let Some(limit) = limit {
             terminal::print_note(&limit.text(Lang::En));
@@ -134,8 +135,8 @@ pub(crate) struct Played {
     pub(crate) cut_short: Option<Ending>,
 }
 
-/// Whether a run took the scenario as it is written to its end: only then what the scenario expects
-/// can be compared.
+/// Whether a run has played the unchanged scenario to its end. Only then do its `expect` lines
+/// apply.
 pub(crate) fn is_whole(run: &Run) -> bool {
     let scenario = run.scenario();
     let is_of_scenario = |input: &Input| match input.action {
@@ -185,6 +186,7 @@ fn read_text(mut input: impl io::Read) -> Result<String> {
     cluster_files::decode(&bytes).context("the encoding is unknown; save the text as UTF-8")
 }
 
+/// Opens `name` as standard input (`-`), an incident, a link or a file, in that order.
 pub(crate) fn find(name: &str) -> Result<Opened> {
     if name == "-" {
         return read("standard input", &standard_input()?);
@@ -220,15 +222,15 @@ pub(crate) fn read(name: &str, text: &str) -> Result<Opened> {
     })
 }
 
-/// The line, and below it a mark at the column, as compilers show it. Nothing of an empty line.
+/// The line with a caret below the column, as compilers show it. Empty for a blank or long line.
 fn pointed_at(line: &str, column: usize) -> String {
     let before: String = line.chars().take(column - 1).collect();
-    // A tab is as wide below as above; what is longer than a terminal says little.
+    // Tabs are kept, so that the caret lines up.
     let indent: String = before.chars().map(|c| if c == '\t' { c } else { ' ' }).collect();
-    match line.trim().is_empty() || 200 < line.len() {
-        true => String::new(),
-        false => format!("\n\n    {line}\n    {indent}^"),
+    if line.trim().is_empty() || line.len() > 200 {
+        return String::new();
     }
+    format!("\n\n    {line}\n    {indent}^")
 }
 
 /// The incident or cluster of this id, number (`18440`) or issue: `tikv#18440`, or its address.

@@ -1,4 +1,4 @@
-//! What was typed and answered in one world, as a terminal shows it.
+//! The commands and answers of one cluster, as a terminal shows them.
 
 use std::io::{self, Write};
 use std::sync::mpsc::{self, Receiver};
@@ -68,7 +68,7 @@ impl Exchange {
         let (request, outcome) = (&issued.request, issued.outcomes[0].as_ref());
         let full_width = || full_width(&request.to_string());
         let (answer, hint, failed) =
-            match outcome.and_then(|it| Answer::of(cluster, request, it, lang)) {
+            match outcome.and_then(|outcome| Answer::of(cluster, request, outcome, lang)) {
                 Some(Answer { text, status: Status::Done }) => match filtered(request, text) {
                     Ok(text) => (text, None, false),
                     Err(error) => (error, full_width(), true),

@@ -5,11 +5,12 @@ use sim::limits::MAX_PER_MINUTE;
 
 use crate::error::{ParseError, Problem};
 use crate::menu::{Group::Table, Menu, Offer, ask, offer, when};
+use crate::pattern::Slot;
 use crate::request::command;
 use crate::syntax::{Syntax, other};
 use crate::words::{Word, Words, digits, table_name};
 
-#[rustfmt::skip] // A table; broken over lines it cannot be read as one.
+#[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
     other("load", "TABLE,…|all RATE|off", "command-load", |words| {
         let (tables, writes_per_minute) =
@@ -31,33 +32,35 @@ pub(crate) const SYNTAX: &[Syntax] = &[
 #[rustfmt::skip]
 pub(crate) const OFFERS: &[Offer] = &[
     offer(&[Menu::Cluster], Table, "menu-load-all", when::always,
-        |_| ask(Command::SetLoad { tables: vec![], writes_per_minute: 60 })).edit(2),
+        |_| ask(Command::SetLoad { tables: vec![], writes_per_minute: 60 })).edit(Slot::Rate),
     offer(&[Menu::Cluster], Table, "menu-load-off", when::always,
         |_| ask(Command::SetLoad { tables: vec![], writes_per_minute: 0 })),
     offer(&[Menu::Cluster], Table, "menu-read-all", when::always,
-        |_| ask(Command::SetReads { tables: vec![], reads_per_minute: 60 })).edit(2),
+        |_| ask(Command::SetReads { tables: vec![], reads_per_minute: 60 })).edit(Slot::Rate),
     offer(&[Menu::Cluster], Table, "menu-read-off", when::always,
         |_| ask(Command::SetReads { tables: vec![], reads_per_minute: 0 })),
     offer(&[Menu::Cluster], Table, "menu-query-all", when::always,
-        |_| ask(Command::SetQueries { tables: vec![], queries_per_minute: 30 })).edit(2),
+        |_| ask(Command::SetQueries { tables: vec![], queries_per_minute: 30 })).edit(Slot::Rate),
     offer(&[Menu::Cluster], Table, "menu-query-off", when::always,
         |_| ask(Command::SetQueries { tables: vec![], queries_per_minute: 0 })),
     offer(&[Menu::Table], Table, "command-load", when::always,
-        |at| ask(Command::SetLoad { tables: vec![at.table()?], writes_per_minute: 60 })).edit(2),
+        |ctx| ask(Command::SetLoad { tables: vec![ctx.table()?], writes_per_minute: 60 }))
+        .edit(Slot::Rate),
     offer(&[Menu::Table], Table, "menu-load-off", when::always,
-        |at| ask(Command::SetLoad { tables: vec![at.table()?], writes_per_minute: 0 })),
+        |ctx| ask(Command::SetLoad { tables: vec![ctx.table()?], writes_per_minute: 0 })),
     offer(&[Menu::Table], Table, "command-read", when::always,
-        |at| ask(Command::SetReads { tables: vec![at.table()?], reads_per_minute: 60 })).edit(2),
+        |ctx| ask(Command::SetReads { tables: vec![ctx.table()?], reads_per_minute: 60 }))
+        .edit(Slot::Rate),
     offer(&[Menu::Table], Table, "menu-read-off", when::always,
-        |at| ask(Command::SetReads { tables: vec![at.table()?], reads_per_minute: 0 })),
+        |ctx| ask(Command::SetReads { tables: vec![ctx.table()?], reads_per_minute: 0 })),
     offer(&[Menu::Table], Table, "command-query", when::replica,
-        |at| ask(Command::SetQueries { tables: vec![at.table()?], queries_per_minute: 30 }))
-        .edit(2),
+        |ctx| ask(Command::SetQueries { tables: vec![ctx.table()?], queries_per_minute: 30 }))
+        .edit(Slot::Rate),
     offer(&[Menu::Table], Table, "menu-query-off", when::replica,
-        |at| ask(Command::SetQueries { tables: vec![at.table()?], queries_per_minute: 0 })),
+        |ctx| ask(Command::SetQueries { tables: vec![ctx.table()?], queries_per_minute: 0 })),
 ];
 
-/// Tables, none of which means all, and a rate.
+/// Parses tables and a rate per minute. An empty list means all tables.
 fn clients(what: &'static str, words: &mut Words<'_>) -> Result<(Vec<String>, u64), ParseError> {
     let word = words.word(what)?;
     let clients = match word.text {
@@ -69,6 +72,7 @@ fn clients(what: &'static str, words: &mut Words<'_>) -> Result<(Vec<String>, u6
     Ok(clients)
 }
 
+/// Parses a comma-separated list of distinct table names.
 fn tables(word: Word<'_>) -> Result<Vec<String>, ParseError> {
     let mut tables = Vec::new();
     let mut column = word.column;
@@ -84,7 +88,7 @@ fn tables(word: Word<'_>) -> Result<Vec<String>, ParseError> {
     Ok(tables)
 }
 
-/// Requests a minute: `1/s`, `60/min` or `off`.
+/// Parses `1/s`, `60/min` or `off` into requests per minute.
 fn rate(words: &mut Words<'_>) -> Result<u64, ParseError> {
     let what = "expect-rate";
     let word = words.word(what)?;
@@ -99,7 +103,7 @@ fn rate(words: &mut Words<'_>) -> Result<u64, ParseError> {
         .ok_or_else(|| word.too_large(format!("{MAX_PER_MINUTE}/min")))
 }
 
-/// The text of a command of this family.
+/// Prints a `load`, `read` or `query` command. No `tables` means all.
 pub(crate) fn line(verb: &str, tables: &[String], per_minute: u64) -> String {
     let rate = match per_minute {
         0 => "off".to_owned(),

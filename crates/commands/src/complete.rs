@@ -1,6 +1,8 @@
-//! Completion: what the word being typed can become, and which command it is part of.
+//! Tab completion: the candidates for the word being typed, and the command that the line is.
 //!
-//! [`Syntax`] is the only source, so what `help` lists is what is completed.
+//! Candidates come from the argument patterns of the grammar, so completion offers what `help`
+//! lists. A *slot* is a placeholder in a pattern, such as `STORE`; *fixed words* are the words that
+//! name a command, such as `store delete`.
 
 use std::cmp::Reverse;
 
@@ -9,10 +11,11 @@ use sim::setting::SchedulerKind;
 use sim::store::StoreState;
 use sim::{RegionId, StoreId};
 
+use crate::pattern::{Alternative, ArgWord, DEFAULT_PD_URL, Slot, SlotWord, is_keyword, patterns};
 use crate::syntax::{Syntax, Tool};
-use crate::{all_syntaxes, syntaxes_for};
+use crate::{all_syntaxes, is_visible_for};
 
-/// What there is at the moment to be named in a line.
+/// The IDs and names that exist in the cluster now, which completion offers as arguments.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Names {
     pub stores: Vec<StoreId>,
@@ -22,325 +25,161 @@ pub struct Names {
     pub zones: Vec<String>,
 }
 
-/// What the last word of a line can become.
+/// The result of completing the last word of a line.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Completion {
-    /// Where in the line, in bytes, that word begins.
+    /// The byte offset at which that word begins.
     pub from: usize,
-    /// What it can become, `MOST` at the most.
+    /// Its possible replacements, at most `MAX_CANDIDATES`.
     pub words: Vec<Candidate>,
-    /// The command that the line is, or cannot but become.
+    /// The command that the line is, or the only one that it can become.
     pub syntax: Option<&'static Syntax>,
-    /// What stands next in the sketches of the commands that the line can become, e.g. `STORE`.
+    /// The next word in the pattern of each command that the line can become, e.g. `STORE`.
     pub next: Vec<&'static str>,
 }
 
-/// One thing that a word can become.
+/// A possible replacement for the word being typed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Candidate {
     /// The whole word.
     pub text: String,
-    /// The command that is complete with it but for its arguments.
+    /// The command whose last fixed word this is, if any.
     pub syntax: Option<&'static Syntax>,
 }
 
-/// The most candidates that are told: nobody reads ten thousand regions.
-const MOST: usize = 64;
+/// A cluster may have thousands of Regions, and a list of them all would be useless.
+const MAX_CANDIDATES: usize = 64;
 
-/// Words in sketches that stand for something.
-const SLOTS: [&str; 35] = [
-    "DIR",
-    "HOST",
-    "UNIT",
-    "FILE",
-    "ID",
-    "JSON",
-    "RATIO",
-    "ROLE",
-    "SCHEDULER",
-    "SIZE",
-    "TEXT",
-    "VERSION",
-    "STORE",
-    "REGION",
-    "TABLE",
-    "ZONE",
-    "MEMBER",
-    "HOST:PORT",
-    "SPAN",
-    "RATE",
-    "RATE%",
-    "MSG",
-    "SECONDS",
-    "STATE",
-    "KEY",
-    "FROM",
-    "TO",
-    "COUNT",
-    "OPTION",
-    "VALUE",
-    "GROUP",
-    "N",
-    "PEER@STORE",
-    "HEX",
-    "NAME",
-];
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-enum Part {
-    /// One of a syntax's fixed words.
-    Fixed(&'static str),
-    /// A word of the sketch, or a choice of words.
-    Word(&'static str),
-    /// Words that may be left out.
-    Maybe(Vec<Part>),
-}
-
-/// What the last word of `line` can become.
+/// Completes the last word of `line`, which is empty if the line ends with a space.
 pub fn complete(line: &str, names: &Names) -> Completion {
-    let from = line
-        .rfind(char::is_whitespace)
-        .map_or(0, |at| at + line[at..].chars().next().map_or(1, char::len_utf8));
-    let partial = &line[from..];
+    let partial = line.rsplit(char::is_whitespace).next().unwrap_or_default();
+    let from = line.len() - partial.len();
     let mut typed: Vec<&str> = line[..from].split_whitespace().collect();
-    let for_pd = skip_tool(&mut typed);
+    let is_for_pd_ctl = strip_pd_ctl(&mut typed);
+    let is_visible = is_visible_for(line);
+
     let mut completion = Completion { from, ..Completion::default() };
+    // The commands that the line can still become.
     let mut possible: Vec<&'static Syntax> = Vec::new();
-    for syntax in syntaxes_for(line).filter(|syntax| !for_pd || syntax.tool() == Tool::PdCtl) {
-        let fixed = syntax.words.split_whitespace().count();
-        let mut next = Vec::new();
-        ahead(&parts_of(syntax), &typed, syntax.tool(), &mut next);
-        let is_last = typed.len() + 1 == fixed;
-        let of = is_last.then_some(syntax);
-        let before = completion.words.len();
-        for part in &next {
-            candidates(part, partial, names, &mut |text| {
-                completion.words.push(Candidate { text, syntax: of });
-            });
+    for pattern in patterns() {
+        let syntax = pattern.syntax;
+        if !is_visible(&syntax) || (is_for_pd_ctl && syntax.tool() != Tool::PdCtl) {
+            continue;
         }
-        let fits =
-            partial.is_empty() || next.iter().any(|part| accepts(part, partial, syntax.tool()));
-        if before < completion.words.len() || (fits && !next.is_empty()) {
+
+        let next_words = pattern.next_words(&typed);
+        let mut texts = Vec::new();
+        for expected in &next_words {
+            add_candidates(expected, partial, names, &mut texts);
+        }
+        let fits = |word: &&ArgWord| partial.is_empty() || word.accepts(partial, syntax.tool());
+        if !texts.is_empty() || next_words.iter().any(fits) {
             possible.push(syntax);
-            completion.next.extend(next.iter().map(|part| part.text()));
+            completion.next.extend(next_words.iter().map(|word| word.text));
         }
+
+        let is_last_fixed_word = typed.len() + 1 == syntax.words.split_whitespace().count();
+        let syntax = if is_last_fixed_word { Some(syntax) } else { None };
+        completion.words.extend(texts.into_iter().map(|text| Candidate { text, syntax }));
     }
-    if typed.is_empty() && !for_pd && "pd-ctl".starts_with(partial) {
+
+    // No pattern begins with `pd-ctl`, because it may be left out.
+    if typed.is_empty() && !is_for_pd_ctl && "pd-ctl".starts_with(partial) {
         completion.words.push(Candidate { text: "pd-ctl".to_owned(), syntax: None });
     }
-    completion.syntax = the_one(&possible, &typed, partial);
-    tidy(&mut completion, partial);
+    completion.syntax = current_command(&possible, &typed, partial);
+    remove_duplicates(&mut completion, partial);
     completion
 }
 
-/// Takes `pd-ctl`, or `tiup ctl:VERSION pd`, off the words. Returns whether it was there.
-fn skip_tool(typed: &mut Vec<&str>) -> bool {
+/// Removes `pd-ctl` or `tiup ctl:VERSION pd`, and pd-ctl's own flags, from the front of `typed`.
+/// Returns whether the line began that way.
+fn strip_pd_ctl(typed: &mut Vec<&str>) -> bool {
     let length = match typed.as_slice() {
         [path, ..] if path.rsplit('/').next() == Some("pd-ctl") => 1,
         ["tiup", _, "pd", ..] => 3,
         _ => return false,
     };
     typed.drain(..length);
+
     while let Some(flag) = typed.first().filter(|word| word.starts_with('-')) {
-        let length = if matches!(*flag, "-u" | "--pd") { 2 } else { 1 };
+        let has_value = matches!(*flag, "-u" | "--pd");
+        let length = if has_value { 2 } else { 1 };
         typed.drain(..length.min(typed.len()));
     }
     true
 }
 
-/// A syntax's fixed words and its sketch. A bracket within a word, as in `[-]SPAN`, is the word's.
-fn parts_of(syntax: &'static Syntax) -> Vec<Part> {
-    let mut open = vec![syntax.words.split_whitespace().map(Part::Fixed).collect::<Vec<_>>()];
-    for word in syntax.arguments.split_whitespace() {
-        let word = word.trim_end_matches(';');
-        let (starts, ends) =
-            (word.starts_with('[') && !word.starts_with("[-]"), word.ends_with(']'));
-        if starts {
-            open.push(Vec::new());
-        }
-        let bare = &word[usize::from(starts)..word.len() - usize::from(ends)];
-        if let Some(group) = open.last_mut() {
-            group.push(Part::Word(bare));
-        }
-        if let Some(group) = open.pop_if(|_| ends)
-            && let Some(around) = open.last_mut()
-        {
-            around.push(Part::Maybe(group));
-        }
-    }
-    open.into_iter().flatten().collect()
-}
-
-/// Collects the parts of a sketch that can follow `typed`.
-fn ahead(parts: &[Part], typed: &[&str], tool: Tool, next: &mut Vec<Part>) {
-    let Some((part, rest)) = parts.split_first() else { return };
-    if let Part::Maybe(group) = part {
-        let with: Vec<Part> = group.iter().chain(rest).cloned().collect();
-        ahead(&with, typed, tool, next);
-        ahead(rest, typed, tool, next);
-        return;
-    }
-    match typed.split_first() {
-        None if next.contains(part) => {}
-        None => next.push(part.clone()),
-        Some((word, left)) if accepts(part, word, tool) => {
-            ahead(rest, left, tool, next);
-            let text = part.text();
-            // A file that is given in place has several words.
-            if text == "FILE" || text.ends_with('…') && !text.ends_with(",…") {
-                ahead(parts, left, tool, next);
+/// Adds to `texts` the words that begin with `partial` and can stand where a pattern has
+/// `expected`. The case of keywords is ignored.
+fn add_candidates(expected: &ArgWord, partial: &str, names: &Names, texts: &mut Vec<String>) {
+    for alternative in &expected.alternatives {
+        let text = match alternative {
+            Alternative::Literal(keyword) => (*keyword).to_owned(),
+            Alternative::Url(path) => format!("{DEFAULT_PD_URL}{path}"),
+            Alternative::Anything => continue,
+            Alternative::Slot(slot_word) => {
+                add_slot_candidates(slot_word, partial, names, texts);
+                continue;
             }
-        }
-        Some(_) => {}
-    }
-}
-
-impl Part {
-    /// How it stands in the syntax or in its sketch.
-    fn text(&self) -> &'static str {
-        match self {
-            Part::Fixed(text) | Part::Word(text) => text,
-            Part::Maybe(group) => group.first().map_or("", Part::text),
-        }
-    }
-}
-
-/// Whether `typed` begins with all of a syntax's fixed words.
-fn is_whole(syntax: &Syntax, typed: &[&str]) -> bool {
-    let mut fixed = syntax.words.split_whitespace();
-    let mut words = typed.iter();
-    fixed.all(|fixed| words.next().is_some_and(|word| is_keyword(fixed, word, syntax.tool())))
-}
-
-fn is_keyword(fixed: &str, word: &str, tool: Tool) -> bool {
-    let (fixed, word) = (fixed.trim_end_matches(';'), word.trim_end_matches(';'));
-    match tool {
-        Tool::Sql => fixed.eq_ignore_ascii_case(word),
-        Tool::PdCtl | Tool::Tiup | Tool::Shell | Tool::Simulator => fixed == word,
-    }
-}
-
-/// The slot in an alternative, if it has one, with the text before it and after it.
-fn slot(alternative: &'static str) -> Option<(&'static str, &'static str, &'static str)> {
-    let is_part = |c: char| c.is_ascii_uppercase() || ":%@_".contains(c);
-    let mut from = 0;
-    while let Some(start) = alternative[from..].find(is_part).map(|at| from + at) {
-        let rest = &alternative[start..];
-        let length = rest.find(|c| !is_part(c)).unwrap_or(rest.len());
-        let (name, after) = rest.split_at(length);
-        if SLOTS.contains(&name) && alternative != "-N" {
-            return Some((&alternative[..start], name, after));
-        }
-        from = start + length;
-    }
-    None
-}
-
-/// Whether a word can stand where a sketch has this part.
-fn accepts(part: &Part, word: &str, tool: Tool) -> bool {
-    if let Part::Fixed(fixed) = part {
-        return is_keyword(fixed, word, tool);
-    }
-    part.text().split('|').any(|alternative| {
-        let Some((before, name, _)) = slot(alternative) else {
-            if let Some(path) = alternative.strip_prefix("http://…") {
-                return word.ends_with(path);
-            }
-            return alternative == "…" || is_keyword(alternative, word, tool);
         };
-        let rest = match before {
-            "[-]" => word.trim_start_matches('-'),
-            "(" => word.trim_start_matches(['(', '-']),
-            _ => word,
-        };
-        if before.starts_with(['-', '/']) {
-            return word.starts_with(before);
+        if text.get(..partial.len()).is_some_and(|start| start.eq_ignore_ascii_case(partial)) {
+            texts.push(text);
         }
-        match name {
-            "STORE" | "REGION" | "FROM" | "TO" | "COUNT" | "N" | "SECONDS" | "SPAN" => {
-                before.contains("://")
-                    || rest.starts_with(|c: char| c.is_ascii_digit())
-                    || (alternative.contains('…') && rest.split(',').any(|part| part == "pd"))
-            }
-            "RATE%" => word.ends_with('%'),
-            "RATE" => word.contains('/') || word == "off",
-            "MSG" => word.starts_with("Msg"),
-            "TABLE" => tool == Tool::Sql || word.contains('.') || word == "off",
-            _ => true,
-        }
-    })
+    }
 }
 
-/// Tells what `partial` can become where a sketch has this part.
-fn candidates(part: &Part, partial: &str, names: &Names, tell: &mut dyn FnMut(String)) {
-    let begins = |word: &str| {
-        word.get(..partial.len()).is_some_and(|start| start.eq_ignore_ascii_case(partial))
+/// Adds to `texts` the words that begin with `partial` and have a value in the slot of `expected`.
+fn add_slot_candidates(expected: &SlotWord, partial: &str, names: &Names, texts: &mut Vec<String>) {
+    // In a list, only the last item is completed, and the earlier ones are not offered again.
+    let (earlier_items, last_item) = match partial.rfind(',') {
+        Some(comma) if expected.is_list => partial.split_at(comma + 1),
+        Some(_) | None => ("", partial),
     };
-    if let Part::Fixed(word) = part {
-        if begins(word) {
-            tell((*word).to_owned());
-        }
-        return;
-    }
-    for alternative in part.text().split('|') {
-        let Some((before, name, after)) = slot(alternative) else {
-            let word = with_host(alternative);
-            if word != "…" && begins(&word) {
-                tell(word);
-            }
-            continue;
-        };
-        // Of a list, all but its last item stand.
-        let is_list = after.starts_with(",…");
-        let head = match partial.rfind(',').filter(|_| is_list) {
-            Some(comma) => &partial[..=comma],
-            None => "",
-        };
-        let before = with_host(before);
-        let before = before.trim_start_matches("[-]");
-        let after = after.trim_end_matches(['…', ',']);
-        let named: Vec<&str> = head.split(',').collect();
-        for value in values(name, names, &partial[head.len()..], before) {
-            let text = format!("{head}{before}{value}{after}");
-            if text.starts_with(partial) && !named.contains(&value.as_str()) {
-                tell(text);
-            }
+    let prefix = expected.prefix.completion();
+    let typed_value = last_item.strip_prefix(&prefix).unwrap_or(last_item);
+
+    for value in slot_values(expected.slot, names, typed_value) {
+        let text = format!("{earlier_items}{prefix}{value}{}", expected.suffix);
+        let is_listed = earlier_items.split(',').any(|item| item == value);
+        if text.starts_with(partial) && !is_listed {
+            texts.push(text);
         }
     }
 }
 
-fn with_host(sketch: &str) -> String {
-    sketch.replace("://…", "://127.0.0.1:2379")
-}
-
-/// What a slot can be. Of the many regions only those that begin as what is `typed`.
-fn values(slot: &str, names: &Names, typed: &str, before: &str) -> Vec<String> {
-    let some = |texts: &[&str]| texts.iter().map(|text| (*text).to_owned()).collect();
+/// The values to offer for a slot: those that exist in the cluster, or typical ones. Regions are
+/// many, so only those whose ID begins with `typed` are returned.
+fn slot_values(slot: Slot, names: &Names, typed: &str) -> Vec<String> {
+    let owned = |texts: &[&str]| texts.iter().map(|text| (*text).to_owned()).collect();
     match slot {
-        "STORE" | "FROM" | "TO" => names.stores.iter().map(ToString::to_string).collect(),
-        "REGION" => {
-            let ids = names.regions.iter().map(ToString::to_string);
-            let typed = typed.strip_prefix(before).unwrap_or(typed);
-            ids.filter(|id| id.starts_with(typed)).take(MOST).collect()
+        Slot::Store | Slot::FromStore | Slot::ToStore => {
+            names.stores.iter().map(ToString::to_string).collect()
         }
-        "TABLE" => names.tables.clone(),
-        "ZONE" => names.zones.clone(),
-        "SPAN" => some(&["1s", "10s", "1m", "10m", "1h"]),
-        "RATE" => some(&["1/s", "10/s", "30/min"]),
-        "RATE%" => some(&["10%", "50%", "100%"]),
-        "MSG" => MessageKind::ALL.iter().map(|kind| kind.name().to_owned()).collect(),
-        "STATE" => StoreState::ALL.iter().map(|state| state.name().to_owned()).collect(),
-        "SECONDS" => some(&["60", "600"]),
-        "COUNT" => some(&["0", "1", "2", "3", "5"]),
-        "N" => some(&["1", "10", "100"]),
-        "MEMBER" => sim::PdMemberId::ALL.iter().map(ToString::to_string).collect(),
-        "ROLE" => some(&sim::tiup::Role::ALL.map(sim::tiup::Role::name)),
-        "SCHEDULER" => some(&SchedulerKind::ALL.map(SchedulerKind::name)),
-        "RATIO" => some(&["0.7", "0.8", "0.9"]),
-        "UNIT" => some(&["tikv-20160", "tiflash-9000", "pd-2379"]),
-        "SIZE" => some(&["100GiB", "2TiB"]),
-        "GROUP" => some(&["pd", "tiflash"]),
-        "OPTION" => some(&[
+        Slot::Region => {
+            let ids = names.regions.iter().map(ToString::to_string);
+            ids.filter(|id| id.starts_with(typed)).take(MAX_CANDIDATES).collect()
+        }
+        Slot::Table => names.tables.clone(),
+        Slot::Zone => names.zones.clone(),
+        Slot::Span => owned(&["1s", "10s", "1m", "10m", "1h"]),
+        Slot::Rate => owned(&["1/s", "10/s", "30/min"]),
+        Slot::Percent => owned(&["10%", "50%", "100%"]),
+        Slot::Message => MessageKind::ALL.iter().map(|kind| kind.name().to_owned()).collect(),
+        Slot::State => StoreState::ALL.iter().map(|state| state.name().to_owned()).collect(),
+        Slot::Seconds => owned(&["60", "600"]),
+        Slot::Count => owned(&["0", "1", "2", "3", "5"]),
+        Slot::Number => owned(&["1", "10", "100"]),
+        // 0 disables merging. PD's default is 20, and 54 since 8.4.
+        Slot::Mebibytes => owned(&["0", "20", "54"]),
+        Slot::Member => sim::PdMemberId::ALL.iter().map(ToString::to_string).collect(),
+        Slot::Role => owned(&sim::tiup::Role::ALL.map(sim::tiup::Role::name)),
+        Slot::Scheduler => owned(&SchedulerKind::ALL.map(SchedulerKind::name)),
+        Slot::Ratio => owned(&["0.7", "0.8", "0.9"]),
+        Slot::Unit => owned(&["tikv-20160", "tiflash-9000", "pd-2379"]),
+        Slot::Size => owned(&["100GiB", "2TiB"]),
+        Slot::RuleGroup => owned(&["pd", "tiflash"]),
+        Slot::ReplicationOption => owned(&[
             "label-key",
             "primary",
             "dr",
@@ -348,43 +187,70 @@ fn values(slot: &str, names: &Names, typed: &str, before: &str) -> Vec<String> {
             "dr-replicas",
             "wait-store-timeout",
         ]),
-        _ => Vec::new(),
+        Slot::Address
+        | Slot::Directory
+        | Slot::File
+        | Slot::HexKey
+        | Slot::Host
+        | Slot::Json
+        | Slot::Key
+        | Slot::Name
+        | Slot::Peer
+        | Slot::RuleId
+        | Slot::Text
+        | Slot::Value
+        | Slot::Version => Vec::new(),
     }
 }
 
-/// The command that the line is: of those it can be, the one with the most fixed words typed, or
-/// the only one. Where it goes wrong, the one that it was so far.
-fn the_one(possible: &[&'static Syntax], typed: &[&str], partial: &str) -> Option<&'static Syntax> {
+/// The command whose help is shown beside the line. `possible` are the commands that the line can
+/// still become.
+fn current_command(
+    possible: &[&'static Syntax],
+    typed: &[&str],
+    partial: &str,
+) -> Option<&'static Syntax> {
     let mut words = typed.to_vec();
     words.push(partial);
-    let longest = |verbs: &[&'static Syntax]| {
-        let whole = verbs.iter().copied().filter(|syntax| is_whole(syntax, &words));
-        whole.min_by_key(|syntax| Reverse(syntax.words.split_whitespace().count()))
+    // If the line names both `store` and `store delete`, it means the longer one.
+    let longest_named = |commands: &[&'static Syntax]| {
+        let named = commands.iter().copied().filter(|syntax| begins_with_command(&words, syntax));
+        named.min_by_key(|syntax| Reverse(syntax.words.split_whitespace().count()))
     };
-    longest(possible).or_else(|| match possible {
-        [syntax] => Some(*syntax),
-        [] => longest(&all_syntaxes().collect::<Vec<_>>()),
-        [..] => None,
-    })
+
+    match possible {
+        [only] => Some(*only),
+        // The arguments are wrong, so the help of the named command is needed all the more.
+        [] => longest_named(&all_syntaxes().collect::<Vec<_>>()),
+        several => longest_named(several),
+    }
 }
 
-/// Leaves out what is told twice and what is typed already.
-fn tidy(completion: &mut Completion, partial: &str) {
-    let mut seen: Vec<Candidate> = Vec::new();
+/// Whether `typed` begins with all fixed words of the command.
+fn begins_with_command(typed: &[&str], syntax: &Syntax) -> bool {
+    let mut words = typed.iter();
+    let mut fixed_words = syntax.words.split_whitespace();
+    fixed_words.all(|fixed| words.next().is_some_and(|word| is_keyword(fixed, word, syntax.tool())))
+}
+
+/// Merges equal candidates, drops the one that is already typed, and limits their number.
+fn remove_duplicates(completion: &mut Completion, partial: &str) {
+    let mut unique: Vec<Candidate> = Vec::new();
     for candidate in completion.words.drain(..) {
-        if candidate.text == partial || MOST <= seen.len() {
+        if candidate.text == partial || unique.len() >= MAX_CANDIDATES {
             continue;
         }
-        match seen.iter_mut().find(|known| known.text == candidate.text) {
-            // Several commands go on with this word: it is none of them yet.
-            Some(known) if known.syntax != candidate.syntax => {
-                known.syntax = known.syntax.filter(|syntax| syntax.arguments.is_empty());
+        match unique.iter_mut().find(|earlier| earlier.text == candidate.text) {
+            // Several commands share this word. It stands for the first one only if that is
+            // complete without arguments.
+            Some(earlier) if earlier.syntax != candidate.syntax => {
+                earlier.syntax = earlier.syntax.filter(|syntax| syntax.arguments.is_empty());
             }
             Some(_) => {}
-            None => seen.push(candidate),
+            None => unique.push(candidate),
         }
     }
-    completion.words = seen;
+    completion.words = unique;
     completion.next.dedup();
 }
 

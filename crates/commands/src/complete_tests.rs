@@ -56,6 +56,19 @@ fn flags_and_addresses_are_completed_as_whole_words() {
 }
 
 #[test]
+fn a_size_in_mebibytes_is_completed_with_numbers() {
+    assert_eq!(words("pd-ctl config set max-merge-region-size "), ["0", "20", "54"]);
+    assert_eq!(words("config set max-merge-region-size 5"), ["54"]);
+}
+
+#[test]
+fn a_word_with_two_slots_is_completed_up_to_the_second() {
+    let rules = "http://127.0.0.1:2379/pd/api/v1/config/rule/";
+    let expected = [format!("{rules}pd/"), format!("{rules}tiflash/")];
+    assert_eq!(words(&format!("curl -X DELETE {rules}")), expected);
+}
+
+#[test]
 fn the_command_under_way_is_known_for_its_help() {
     let command = |line: &str| complete(line, &names()).syntax.map(|syntax| syntax.words);
     assert_eq!(command("stop store 5"), Some("stop store"));
@@ -80,7 +93,7 @@ fn what_is_offered_begins_as_what_is_typed_and_is_not_too_much() {
         ["pd-ctl region 1", "region ", "s", "", "drop ", "  stop  store  5", "é", "停 ", "-", ","]
     {
         let completion = complete(line, &many);
-        assert!(completion.words.len() <= MOST, "{line}");
+        assert!(completion.words.len() <= MAX_CANDIDATES, "{line}");
         let partial = line[completion.from..].to_ascii_lowercase();
         for word in &completion.words {
             assert!(word.text.to_ascii_lowercase().starts_with(&partial), "{line}: {}", word.text);

@@ -6,7 +6,7 @@ use crate::request::{Query, Request};
 use crate::syntax::{Syntax, pd_ctl};
 use crate::words::Words;
 
-#[rustfmt::skip] // A table; broken over lines it cannot be read as one.
+#[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
     pd_ctl("config show", "[all|schedule|replication-mode|cluster-version]", "command-config-all",
         |words| {
@@ -61,7 +61,7 @@ pub enum ConfigQuery {
 }
 
 impl ConfigQuery {
-    /// This query, if the line ends here.
+    /// Returns this query as a request, or fails if any word is left.
     pub(crate) fn ends(self, words: &Words<'_>) -> Result<Request, ParseError> {
         words.finish()?;
         Ok(Request::Query(Query::Config(self)))

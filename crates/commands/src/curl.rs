@@ -1,5 +1,5 @@
-//! PD's HTTP API through `curl`. A request that pd-ctl can make, too, is read as that command.
-//! PD: `server/api/router.go`.
+//! PD's HTTP API through `curl`. A call that pd-ctl can also make is translated into that pd-ctl
+//! command. PD: `server/api/router.go`.
 
 use serde_json::Value;
 use sim::file::FileReader;
@@ -15,7 +15,7 @@ use crate::rule_json::{read_bundle, read_group, read_rule};
 use crate::syntax::{Syntax, other};
 use crate::words::{Word, Words, number};
 
-#[rustfmt::skip] // A table; broken over lines it cannot be read as one.
+#[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
     other("curl -X DELETE", "http://…/pd/api/v1/store/STORE?force", "command-destroy-store", delete)
         .replies("\"The store is set as Offline.\""),
@@ -99,21 +99,26 @@ fn delete(words: &mut Words<'_>) -> Result<Request, ParseError> {
     read(Some("DELETE"), words)
 }
 
+/// Parses curl's arguments. `method` is the HTTP method if the row's fixed words have consumed
+/// `-X`.
 fn read(method: Option<&str>, words: &mut Words<'_>) -> Result<Request, ParseError> {
     let flags = Flags::read(words, FLAGS)?;
     flags.at_most(1)?;
     let url = flags.positional.first().ok_or_else(|| words.expected("expect-curl"))?.word();
-    // The status ports of TiDB and TiKV.
+
+    // The status ports of TiDB and TiKV are not simulated.
     if [":10080/", ":20180/"].iter().any(|port| url.text.contains(port)) {
         let nearest = if url.text.contains("region") { "pd-ctl region …" } else { "metrics" };
         return Err(url.error(Problem::NotModelled(nearest.to_owned())));
     }
+
     let (_, target) =
         url.text.split_once("/pd/api/v1/").ok_or_else(|| url.expected("expect-curl"))?;
     let data = flags.value("--data");
     if let Some(file) = data.filter(|data| data.text.starts_with('@')) {
         return Err(file.error(Problem::NotModelled("curl -X POST … -d '{…}'".to_owned())));
     }
+
     let method = flags.value("--request").map(|word| word.text).or(method);
     let method = method.unwrap_or(if data.is_some() { "POST" } else { "GET" });
     let value = &data.map_or(Ok(Value::Null), json::parse)?;
@@ -122,6 +127,7 @@ fn read(method: Option<&str>, words: &mut Words<'_>) -> Result<Request, ParseErr
     Call { method, target, url, body: Field { value, at: data.unwrap_or(url) } }.request()
 }
 
+/// An HTTP request to PD's API.
 struct Call<'a> {
     method: &'a str,
     /// The path and the query, after `/pd/api/v1/`.
@@ -131,6 +137,8 @@ struct Call<'a> {
 }
 
 impl Call<'_> {
+    /// Translates the call. Calls that need more than a template are handled here, and the rest by
+    /// `ROUTES`.
     fn request(&self) -> Result<Request, ParseError> {
         let (path, query) = self.target.split_once('?').unwrap_or((self.target, ""));
         // PD looks only at the presence of these parameters, not at their values.
@@ -138,6 +146,7 @@ impl Call<'_> {
         let id = |text| number(self.url, text, "expect-curl");
         let rules = |change| command(PdCommand::Rules(change));
         let body = self.body;
+
         match (self.method, &path.split('/').collect::<Vec<_>>()[..]) {
             ("GET", ["replication_mode", "status"]) => Ok(Request::Query(Query::ReplicationStatus)),
             ("GET", ["stores"]) if !query.is_empty() => self.stores_in(query),
@@ -186,7 +195,8 @@ impl Call<'_> {
                 self.pd_ctl(&format!("store label {} {} {force}", id(store)?, pairs(body)?))
             }
             ("POST", ["stores", "limit"]) if query.is_empty() => {
-                let (rate, kind) = (body.get("rate").name()?, body.get("type").name_or_empty()?);
+                let rate = body.get("rate").name()?;
+                let kind = body.get("type").name_or_empty()?;
                 self.pd_ctl(&format!(
                     "store limit all {} {rate} {kind}",
                     pairs(body.get("labels"))?
@@ -205,18 +215,20 @@ impl Call<'_> {
         self.url.error(Problem::NotModelled(nearest.to_owned()))
     }
 
+    /// Parses the equivalent pd-ctl line, and reports its errors at the URL.
     fn pd_ctl(&self, line: &str) -> Result<Request, ParseError> {
         crate::parse(&format!("pd-ctl {line}")).map_err(|error| self.url.error(error.problem))
     }
 
+    /// Finds the call in `ROUTES`, and fills the pd-ctl template from its path and body.
     fn by_route(&self) -> Result<Request, ParseError> {
-        let asked = format!("{} {}", self.method, self.target);
-        let parts = |route: &'static str| route.split('/').zip(asked.split('/'));
-        let found = ROUTES.iter().find(|(route, _)| {
-            route.split('/').count() == asked.split('/').count()
+        let requested = format!("{} {}", self.method, self.target);
+        let parts = |route: &'static str| route.split('/').zip(requested.split('/'));
+        let matching_route = ROUTES.iter().find(|(route, _)| {
+            route.split('/').count() == requested.split('/').count()
                 && parts(route).all(|(known, part)| known == part || known == "*")
         });
-        let Some((route, template)) = found else {
+        let Some((route, template)) = matching_route else {
             let family = ["store", "region", "operator", "scheduler", "config"];
             return Err(match family.into_iter().find(|name| self.target.starts_with(name)) {
                 Some(name @ ("store" | "region")) => self.not_modelled(&format!("pd-ctl {name}")),
@@ -224,22 +236,26 @@ impl Call<'_> {
                 None => self.not_modelled("tiup cluster display"),
             });
         };
+
         // A field that the command has no place for must not be dropped silently.
         if self.body.entries()?.iter().any(|(key, _)| !template.contains(&format!("${key}"))) {
             return Err(self.not_modelled("help"));
         }
-        let mut named = parts(route).filter(|(known, _)| *known == "*").map(|(_, part)| part);
+
+        let mut wildcard_values =
+            parts(route).filter(|(known, _)| *known == "*").map(|(_, part)| part);
         let words = template.split(' ').map(|word| match word.strip_prefix('$') {
             Some(field) => match field.strip_suffix('?') {
                 Some(optional) => self.body.get(optional).name_or_empty(),
                 None => self.body.get(field).name(),
             },
-            None if word == "*" => self.name(named.next().unwrap_or_default()),
+            None if word == "*" => self.name(wildcard_values.next().unwrap_or_default()),
             None => Ok(word.to_owned()),
         });
         self.pd_ctl(&words.collect::<Result<Vec<_>, _>>()?.join(" "))
     }
 
+    /// Translates `GET stores?state=N`, where N is the number of a store state.
     fn stores_in(&self, query: &str) -> Result<Request, ParseError> {
         let states = query.split('&').map(|part| match part {
             "state=0" => Ok("Up"),
@@ -250,13 +266,15 @@ impl Call<'_> {
         self.pd_ctl(&format!("store --state {}", states.collect::<Result<Vec<_>, _>>()?.join(",")))
     }
 
+    /// Translates a list of placement rules. Those for which `is_deleted` holds get the count 0,
+    /// which marks a deletion in a batch.
     fn rule_batch(&self, is_deleted: fn(&Value) -> bool) -> Result<Request, ParseError> {
         let rules = self.body.list(|field| {
             let mut rule = read_rule(field, "")?;
             if is_deleted(field.value) {
                 rule.count = 0;
             } else if rule.count == 0 {
-                // Only pd-ctl takes this count for a deletion.
+                // A count of 0 deletes a rule only in pd-ctl. The API rejects it.
                 let answer =
                     "\"[PD:placement:ErrRuleContent]invalid rule content, invalid count 0\"";
                 return Err(field.at.error(Problem::PdCtl(answer)));
@@ -266,6 +284,7 @@ impl Call<'_> {
         command(PdCommand::Rules(RuleChange::Batch(rules)))
     }
 
+    /// Translates `POST config`. Only one option per call is supported, as in pd-ctl.
     fn set_config(&self) -> Result<Request, ParseError> {
         let [(key, value)] = &self.body.entries()?[..] else {
             return Err(self.not_modelled("pd-ctl config set … …"));
@@ -274,6 +293,7 @@ impl Call<'_> {
         self.pd_ctl(&format!("config set {key} {}", value.value))
     }
 
+    /// Translates the call that starts unsafe recovery.
     fn recover(&self) -> Result<Request, ParseError> {
         let stores = match self.body.get("auto-detect").is_true()? {
             true => "--auto-detect".to_owned(),
@@ -281,7 +301,7 @@ impl Call<'_> {
         };
         let timeout = match self.body.get("timeout").name_or_empty()?.as_str() {
             "" => String::new(),
-            // pd-ctl cannot send this value, which it takes for PD's default.
+            // pd-ctl does not send 300, its flag's default, so no pd-ctl line is equivalent.
             "300" => return Err(self.not_modelled("curl … -d '{…, \"timeout\": 301}'")),
             seconds => format!("--timeout {seconds}"),
         };

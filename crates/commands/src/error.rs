@@ -1,7 +1,7 @@
-//! What is wrong with a line, where, and what would be right.
+//! Parse errors: the position in the line, the problem, and its message.
 //!
-//! Where the real tool has an answer for the mistake, its text is given: pd-ctl's is cobra's
-//! (`unknown command … for "pd-ctl"`, `Usage: …`), SQL's is TiDB's. The page shows it unchanged.
+//! Where the real tool has a message for the mistake, that is used unchanged: cobra's for pd-ctl
+//! (`unknown command … for "pd-ctl"`, `Usage: …`), and TiDB's for SQL.
 
 use std::fmt;
 
@@ -63,10 +63,10 @@ pub enum Problem {
     Json(String),
     /// TiDB's ERROR 1146: a table that cannot be read here.
     NoSuchTable(String),
-    /// TiDB's ERROR 1105: not one value for the rows of a table that is to be split. What the value
-    /// is for is in TiDB's words.
+    /// TiDB's ERROR 1105: a split point does not have exactly one value. Holds TiDB's name for that
+    /// point.
     SplitValues(&'static str),
-    /// TiDB's ERROR 1690: a number that no row has.
+    /// TiDB's ERROR 1690: a number does not fit into a BIGINT.
     OutOfRange(String),
     /// TiDB's ERROR 1054: the table has no such column.
     UnknownColumn(String),
@@ -79,7 +79,8 @@ pub enum Problem {
     },
     /// No message between peers has this name.
     NoMessage(String),
-    /// The real tool knows this, and the simulation does not. What comes nearest.
+    /// The real tool has this command, but the simulation does not. Holds the nearest simulated
+    /// command.
     NotModelled(String),
     /// The line reads a log on a host, and the simulation keeps its logs elsewhere.
     LogOnHost,
@@ -138,6 +139,7 @@ impl From<&'static str> for Expected {
 }
 
 impl Expected {
+    /// The error message. Messages of the real tools are not translated.
     fn text(&self, lang: Lang) -> String {
         match self {
             Expected::Text(key) => lang.text(key).to_owned(),
@@ -148,7 +150,7 @@ impl Expected {
     }
 }
 
-/// `a`, `b` or `c`.
+/// Joins words for a message: "`a`, `b` or `c`".
 fn one_of(words: &[String], lang: Lang) -> String {
     let quoted: Vec<String> = words.iter().map(|word| format!("`{word}`")).collect();
     match quoted.split_last() {
@@ -184,7 +186,7 @@ impl fmt::Display for Problem {
 impl std::error::Error for Problem {}
 
 impl Problem {
-    /// The key of a text that says what would be right, where the real tool's answer does not.
+    /// The text key of a hint, for errors whose own message suggests nothing.
     pub fn right(&self) -> Option<&'static str> {
         let is_unknown = matches!(
             self,

@@ -1,5 +1,5 @@
-//! Files that commands read. They live in the simulation: `echo '…' > FILE` writes one, and
-//! `<(echo '…')` stands for one, as in Bash.
+//! Simulated files, such as topologies and placement rules, that commands read. `echo '…' > FILE`
+//! writes one, and `<(echo '…')` gives one inline, as in Bash.
 
 use serde_json::Value;
 use sim::Command;
@@ -22,6 +22,7 @@ pub(crate) const SYNTAX: &[Syntax] = &[
 /// Begins a file that is given in place.
 pub(crate) const INLINE: &str = "<(echo";
 
+/// Parses the arguments of `echo TEXT > FILE`.
 fn write(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let flags = Flags::read(words, "-e -n")?;
     let (content, name) = match flags.positional.as_slice() {
@@ -37,12 +38,12 @@ fn write(words: &mut Words<'_>) -> Result<Request, ParseError> {
     command(Command::File(FileCommand::Write(file_name(name)?, Box::new(document))))
 }
 
-/// There are no directories.
+/// The last part of a path, since simulated files have no directories.
 pub(crate) fn file_name(path: Word<'_>) -> Result<String, ParseError> {
     plain(Word { text: path.text.rsplit('/').next().unwrap_or_default(), ..path })
 }
 
-/// The command of a program that is given this file.
+/// The request in which `reader` gets `file`, which is a file name or inline content.
 pub(crate) fn read(reader: FileReader, file: Word<'_>) -> Result<Request, ParseError> {
     let Some(text) = file.text.strip_prefix(INLINE).and_then(|rest| rest.strip_suffix(')')) else {
         return command(Command::File(FileCommand::Read(file_name(file)?, reader)));
@@ -52,17 +53,21 @@ pub(crate) fn read(reader: FileReader, file: Word<'_>) -> Result<Request, ParseE
     command(reader.command(document).ok_or_else(|| file.expected(what))?)
 }
 
-/// Tells the kind of a file by its content.
-fn document(at: Word<'_>) -> Result<Document, ParseError> {
-    let is_json = at.text.trim_start().starts_with(['[', '{']) && !at.text.contains("_servers:");
-    let value = &match json::parse(at) {
+/// Parses a file's content as JSON or YAML, and infers from its shape whether it holds rules,
+/// bundles or a topology.
+fn document(file: Word<'_>) -> Result<Document, ParseError> {
+    // YAML may begin with a bracket too, but only a topology has unquoted `…_servers:` keys.
+    let is_json =
+        file.text.trim_start().starts_with(['[', '{']) && !file.text.contains("_servers:");
+    let value = &match json::parse(file) {
         Err(_) if !is_json => {
-            let value = yaml::read(at.text).filter(Value::is_object);
-            value.ok_or_else(|| at.expected("expect-topology"))?
+            let value = yaml::read(file.text).filter(Value::is_object);
+            value.ok_or_else(|| file.expected("expect-topology"))?
         }
-        read => read?,
+        parsed => parsed?,
     };
-    let field = Field { value, at };
+
+    let field = Field { value, at: file };
     let is_bundle = |value: &Value| value.get("rules").is_some();
     Ok(match value.as_array() {
         Some(list) if list.iter().any(is_bundle) => Document::Bundles(field.list(read_bundle)?),
@@ -88,11 +93,12 @@ pub fn file_text(document: &Document) -> String {
     }
 }
 
-/// The text of a command with its file in place.
+/// Prints the command of `reader` with `document` as an inline file.
 pub(crate) fn inline(reader: FileReader, document: &Document) -> String {
     reader_line(reader, &format!("{INLINE} {})", content(document)))
 }
 
+/// Prints the command that hands `file` to `reader`.
 fn reader_line(reader: FileReader, file: &str) -> String {
     let subcommand = match reader {
         FileReader::ScaleOut => return format!("tiup cluster scale-out regionscope {file}"),

@@ -22,7 +22,7 @@ impl Argument {
     }
 }
 
-/// The rest of a line.
+/// The arguments of a command, sorted into flags and positional arguments.
 pub(crate) struct Flags {
     /// Each flag by its first name. A switch has the value `true` unless it is given another.
     given: Vec<(String, Argument)>,
@@ -30,31 +30,39 @@ pub(crate) struct Flags {
 }
 
 impl Flags {
-    /// `known` lists the flags, as in `--node|-N= --force`: `=` marks those that take a value.
+    /// Parses all remaining words. `known` lists the flags with their aliases, as in `--node|-N=
+    /// --force`; `=` marks those that take a value.
     pub(crate) fn read(words: &mut Words<'_>, known: &str) -> Result<Flags, ParseError> {
         let mut flags = Flags { given: Vec::new(), positional: Vec::new() };
-        let mut left = words.arguments();
-        left.reverse();
-        while let Some(argument) = left.pop() {
-            let Some((name, rest)) = split(&argument.text) else {
+
+        // A stack, with the next argument on top.
+        let mut pending = words.arguments();
+        pending.reverse();
+        while let Some(argument) = pending.pop() {
+            let Some((name, attached)) = split(&argument.text) else {
                 flags.positional.push(argument);
                 continue;
             };
-            let is_it = |flag: &&str| flag.split(['|', '=']).any(|known| known == name);
+            let has_name = |spec: &&str| spec.split(['|', '=']).any(|alias| alias == name);
             let unknown = || argument.word().error(Problem::UnknownFlag(name.to_owned()));
-            let flag = known.split(' ').find(is_it).ok_or_else(unknown)?;
-            let value = match (rest.strip_prefix('='), flag.ends_with('='), rest) {
-                (Some(value), ..) => argument.with(value),
-                (None, true, "") => {
-                    left.pop().ok_or_else(|| words.expected("expect-flag-value"))?
+            let spec = known.split(' ').find(has_name).ok_or_else(unknown)?;
+
+            let takes_value = spec.ends_with('=');
+            let value = if let Some(value) = attached.strip_prefix('=') {
+                argument.with(value)
+            } else if takes_value && attached.is_empty() {
+                pending.pop().ok_or_else(|| words.expected("expect-flag-value"))?
+            } else if takes_value {
+                argument.with(attached)
+            } else {
+                // In `-yN`, another flag follows the switch.
+                if !attached.is_empty() {
+                    pending.push(argument.with(&format!("-{attached}")));
                 }
-                (None, true, joined) => argument.with(joined),
-                (None, false, more) => {
-                    left.extend((!more.is_empty()).then(|| argument.with(&format!("-{more}"))));
-                    argument.with("true")
-                }
+                argument.with("true")
             };
-            flags.given.push((flag.split(['|', '=']).take(1).collect(), value));
+            let main_name = spec.split(['|', '=']).next().unwrap_or_default();
+            flags.given.push((main_name.to_owned(), value));
         }
         Ok(flags)
     }
@@ -66,12 +74,14 @@ impl Flags {
 
     /// The items of a flag that takes a list, and may be repeated.
     pub(crate) fn list(&self, name: &str) -> Vec<Word<'_>> {
-        let values = self.given.iter().filter(|(flag, _)| flag == name).map(|(_, at)| at.word());
+        let values =
+            self.given.iter().filter(|(flag, _)| flag == name).map(|(_, value)| value.word());
         values
             .flat_map(|word| word.text.split(',').map(move |text| Word { text, ..word }))
             .collect()
     }
 
+    /// Whether a switch is on.
     pub(crate) fn has(&self, name: &str) -> bool {
         let is_on = |value: Word<'_>| ["true", "t", "1"].contains(&&*value.text.to_lowercase());
         self.value(name).is_some_and(is_on)
@@ -83,7 +93,8 @@ impl Flags {
     }
 }
 
-/// The name of a flag, and what is joined to it; `None` if the text is no flag.
+/// Splits a flag into its name and the attached rest: `--node` and `=X`, or `-N` and `X`. `None` if
+/// the text is not a flag.
 pub(crate) fn split(text: &str) -> Option<(&str, &str)> {
     let length = match text.strip_prefix('-')?.chars().next()? {
         '-' => text.find('=').unwrap_or(text.len()),
@@ -92,11 +103,11 @@ pub(crate) fn split(text: &str) -> Option<(&str, &str)> {
     Some(text.split_at(length))
 }
 
-/// A name that needs no quoting, so that the command can be printed and read back.
+/// Accepts only a name that needs no quoting, so that the command can be printed and parsed again.
 pub(crate) fn plain(word: Word<'_>) -> Result<String, ParseError> {
     let is_plain = word.text.chars().all(|c| c.is_alphanumeric() || "-_./:$[]".contains(c));
-    match is_plain && !word.text.is_empty() && !word.text.starts_with('-') {
-        true => Ok(word.text.to_owned()),
-        false => Err(word.expected("expect-plain-name")),
+    if !is_plain || word.text.is_empty() || word.text.starts_with('-') {
+        return Err(word.expected("expect-plain-name"));
     }
+    Ok(word.text.to_owned())
 }

@@ -20,34 +20,44 @@ pub struct Grep {
 }
 
 impl Grep {
-    /// Reads `grep …`; `None` for another program, or for flags and patterns beyond these.
+    /// Parses `grep …`. `None` for another program, and for unsupported flags or regular
+    /// expressions.
     pub(crate) fn read(program: &str) -> Option<Grep> {
         let mut words = Words::of(1, program);
         let name = words.next().filter(|name| ["grep", "egrep"].contains(&name.text))?;
         let flags = Flags::read(&mut words, "-i -v -c -E -A= -B= -C= -e=").ok()?;
         let pattern = match (flags.value("-e"), flags.positional.as_slice()) {
-            (Some(one), []) if one.text.split(',').count() == flags.list("-e").len() => one.text,
-            (None, [one]) => &one.text,
+            (Some(pattern), []) if pattern.text.split(',').count() == flags.list("-e").len() => {
+                pattern.text
+            }
+            (None, [pattern]) => &pattern.text,
             _ => return None,
         };
-        let pattern = match name.text == "egrep" || flags.has("-E") {
-            true => pattern.to_owned(),
-            false if pattern.replace("\\|", "").contains('|') => return None,
-            false => pattern.replace("\\|", "|"),
+        let is_extended = name.text == "egrep" || flags.has("-E");
+        let pattern = if is_extended {
+            pattern.to_owned()
+        } else if pattern.replace("\\|", "").contains('|') {
+            // In basic syntax a bare `|` is literal, which `Grep::pattern` cannot express.
+            return None;
+        } else {
+            pattern.replace("\\|", "|")
         };
+
         let context = |name| {
             flags.value(name).or(flags.value("-C")).map_or(Some(0), |word| word.text.parse().ok())
         };
-        let (before, after) = (context("-B")?, context("-A")?);
+        let before = context("-B")?;
+        let after = context("-A")?;
         let [ignore_case, invert, counts] = ["-i", "-v", "-c"].map(|name| flags.has(name));
         let is_simple = pattern.len() <= 200 && !pattern.contains(|c| "\\^$*+?[](){}".contains(c));
         is_simple.then_some(Grep { pattern, ignore_case, invert, counts, before, after })
     }
 
+    /// Whether grep prints the line: it contains an alternative, or with `-v` none.
     fn selects(&self, line: &str) -> bool {
-        let is_same = |(wanted, found): (u8, &u8)| {
-            [b'.', *found].contains(&wanted)
-                || self.ignore_case && wanted.eq_ignore_ascii_case(found)
+        let is_same = |(wanted, actual): (u8, &u8)| {
+            [b'.', *actual].contains(&wanted)
+                || self.ignore_case && wanted.eq_ignore_ascii_case(actual)
         };
         let occurs = |wanted: &str| {
             let is_here = |part: &[u8]| wanted.bytes().zip(part).all(is_same);
@@ -61,14 +71,18 @@ impl Grep {
         if self.counts {
             return vec![lines.iter().filter(|line| self.selects(line)).count().to_string()];
         }
-        let (mut shown, mut next) = (Vec::new(), 0);
-        for at in (0..lines.len()).filter(|at| self.selects(&lines[*at])) {
-            let from = at.saturating_sub(self.before.into()).max(next);
-            if 0 < next && next < from && (self.before, self.after) != (0, 0) {
+        let has_context = self.before > 0 || self.after > 0;
+        let mut shown = Vec::new();
+        // The index after the last line that has been shown.
+        let mut end = 0;
+        for index in (0..lines.len()).filter(|index| self.selects(&lines[*index])) {
+            let start = index.saturating_sub(self.before.into()).max(end);
+            // grep separates groups of lines that are not adjacent.
+            if has_context && end > 0 && start > end {
                 shown.push("--".to_owned());
             }
-            next = lines.len().min(at + 1 + usize::from(self.after));
-            shown.extend_from_slice(&lines[from..next]);
+            end = lines.len().min(index + 1 + usize::from(self.after));
+            shown.extend_from_slice(&lines[start..end]);
         }
         shown
     }

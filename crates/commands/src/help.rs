@@ -16,15 +16,17 @@ const REAL: [(Tool, &str); 4] = [
     (Tool::Shell, "shell"),
 ];
 
-/// Reads what follows `help`, or what stands before `--help`. Words at the end that match no
-/// command, such as IDs, are left out.
+/// Parses the topic after `help` or before `--help`. Trailing words that match no command, such as
+/// IDs, are dropped.
 pub(crate) fn read(words: &Words<'_>) -> Result<Request, ParseError> {
     let Some(first) = words.peek() else { return Ok(Request::Query(Query::Help)) };
-    let mut topic: Vec<String> = words.rest().take(8).map(|it| it.text.to_lowercase()).collect();
+    let mut topic: Vec<String> =
+        words.rest().take(8).map(|word| word.text.to_lowercase()).collect();
     while !topic.is_empty() && matching(&topic.join(" ")).is_empty() {
         topic.pop();
     }
-    // The real tool may have a command that is longer than what has matched.
+
+    // The words may name a longer command that only the real tool has.
     let mut command = words.clone();
     let known = topic.len().saturating_sub(usize::from(command.skip("pd-ctl")));
     not_modelled::check(&command, known)?;
@@ -34,7 +36,8 @@ pub(crate) fn read(words: &Words<'_>) -> Result<Request, ParseError> {
     Ok(Request::Query(Query::HelpOn(topic.join(" "))))
 }
 
-/// The commands of a tool, or else those whose usage has these words in a row.
+/// The commands of the tool that `topic` names, or else those whose usage contains its words in a
+/// row.
 fn matching(topic: &str) -> Vec<&'static Syntax> {
     let words = format!(" {topic} ");
     let is_meant = |syntax: &&Syntax| match topic {
@@ -43,7 +46,7 @@ fn matching(topic: &str) -> Vec<&'static Syntax> {
         "shell" => syntax.tool() == Tool::Shell,
         "simulator" => syntax.tool() == Tool::Simulator,
         _ => {
-            // `STORE` and the like stand for values, and are no words of the command.
+            // Slots such as `STORE` are placeholders, and not words of the command.
             let is_value = |word: &&str| word.starts_with(|c: char| c.is_ascii_uppercase());
             let usage = syntax.usage().replace(['[', ']', '|', ';'], " ");
             let mut parts: Vec<&str> = usage.split_whitespace().collect();
@@ -71,7 +74,7 @@ pub fn help(lang: Lang) -> String {
 /// The different words with which the commands of a tool begin. For `ssh`, they are the programs
 /// that it runs.
 fn first_words(tool: Tool) -> String {
-    let mut found: Vec<String> = Vec::new();
+    let mut first_words: Vec<String> = Vec::new();
     for syntax in syntaxes().filter(|syntax| syntax.tool() == tool) {
         let usage = syntax.usage().replace("sudo ", "");
         let words: Vec<&str> = usage.split(' ').collect();
@@ -80,19 +83,19 @@ fn first_words(tool: Tool) -> String {
             ["ssh", _, program, ..] => format!("ssh HOST {program}"),
             _ => words[0].to_owned(),
         };
-        if !found.contains(&first) {
-            found.push(first);
+        if !first_words.contains(&first) {
+            first_words.push(first);
         }
     }
-    found.join(", ")
+    first_words.join(", ")
 }
 
 /// The text of `help WORDS`: the usage and the effect of each command, the real ones first.
 pub fn help_on(topic: &str, lang: Lang) -> String {
-    let (own, real): (Vec<&Syntax>, _) =
+    let (simulated, real): (Vec<&Syntax>, _) =
         matching(topic).into_iter().partition(|syntax| syntax.tool() == Tool::Simulator);
     let mut lines = Vec::new();
-    for (heading, group) in [("help-real", real), ("help-simulator", own)] {
+    for (heading, group) in [("help-real", real), ("help-simulator", simulated)] {
         if !group.is_empty() {
             lines.push(lang.text(heading).to_owned());
         }
@@ -101,14 +104,17 @@ pub fn help_on(topic: &str, lang: Lang) -> String {
     lines.join("\n")
 }
 
-/// Examples above the overview: one example of each kind among the commands of a lesson, with a
-/// line break after it. Empty without commands.
+/// The examples that `help` shows above its overview in a lesson: the first of each kind among the
+/// lesson's `commands`, each on a line. Empty if there are none.
 pub fn help_first(commands: &[Request], lang: Lang) -> String {
-    let (mut text, mut listed) = (String::new(), Vec::new());
+    let mut text = String::new();
+    let mut listed = Vec::new();
     for request in commands {
-        let Some(syntax) = request.syntax().filter(|syntax| !listed.contains(syntax)) else {
+        let Some(syntax) = request.syntax() else { continue };
+        if listed.contains(&syntax) {
             continue;
-        };
+        }
+
         if listed.is_empty() {
             text = format!("{}\n", lang.text("help-here"));
         }

@@ -15,7 +15,7 @@ use crate::tikv_ctl::Place;
 use crate::words::{Word, Words};
 use crate::{files, not_modelled, shell, stores, tiup};
 
-#[rustfmt::skip] // A table; broken over lines it cannot be read as one.
+#[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
     other("ssh", "HOST df -h [DIR]", "command-df", ssh),
     other("ssh", "HOST lsblk", "command-lsblk", ssh),
@@ -29,16 +29,18 @@ pub(crate) const SYNTAX: &[Syntax] = &[
 
 #[rustfmt::skip]
 pub(crate) const OFFERS: &[Offer] = &[
-    offer(&[Menu::Store], Look, "command-df", when::always, |at| on_store(HostQuery::Df(None), at)),
-    offer(&[Menu::Store], Look, "command-lsblk", when::always, |at| on_store(HostQuery::Lsblk, at)),
+    offer(&[Menu::Store], Look, "command-df", when::always,
+        |ctx| on_store(HostQuery::Df(None), ctx)),
+    offer(&[Menu::Store], Look, "command-lsblk", when::always,
+        |ctx| on_store(HostQuery::Lsblk, ctx)),
 ];
 
-fn on_store(query: HostQuery, at: &MenuContext<'_>) -> Option<Request> {
-    let host = host_and_port(at.store?.address).0;
+fn on_store(query: HostQuery, ctx: &MenuContext<'_>) -> Option<Request> {
+    let (host, _port) = host_and_port(ctx.store?.address);
     look(Query::Host(Hosts::Ssh(host.to_owned()), query))
 }
 
-/// A shell command that only looks.
+/// A read-only shell command.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum HostQuery {
     /// `df -h`: the mounted file systems, or the one that holds a directory.
@@ -64,11 +66,12 @@ impl HostQuery {
     }
 }
 
-/// Reads a command of a host's shell that is typed alone. `None` for any other program.
+/// Parses a host's shell command that is typed without `ssh`. `None` for any other program.
 pub(crate) fn read(words: &mut Words<'_>) -> Option<Result<Request, ParseError>> {
     let program = match words.peek()?.text {
         "df" => df,
         "lsblk" => lsblk,
+        // `mount disk of STORE` is the simulator's command.
         "mount" if words.rest().nth(1).is_none_or(|word| word.text != "disk") => mount,
         "systemctl" => systemctl,
         _ => return None,
@@ -81,7 +84,8 @@ fn ask(query: HostQuery) -> Result<Request, ParseError> {
     Ok(Request::Query(Query::Host(Hosts::Unnamed, query)))
 }
 
-/// These programs have far more flags than are simulated, so none is called unknown.
+/// Parses flags, and reports an unknown one as not modelled, with `nearest` as the suggestion: the
+/// real programs have far more flags than are simulated.
 fn flags(words: &mut Words<'_>, known: &str, nearest: &str) -> Result<Flags, ParseError> {
     Flags::read(words, known).map_err(|mut error| {
         if let Problem::UnknownFlag(_) = error.problem {
@@ -100,7 +104,9 @@ fn path(word: Word<'_>) -> Result<String, ParseError> {
 fn df(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let flags = flags(words, "--human-readable|-h", "ssh HOST df -h")?;
     flags.at_most(1)?;
-    ask(HostQuery::Df(flags.positional.first().map(|it| path(it.word())).transpose()?))
+    ask(HostQuery::Df(
+        flags.positional.first().map(|directory| path(directory.word())).transpose()?,
+    ))
 }
 
 fn lsblk(words: &mut Words<'_>) -> Result<Request, ParseError> {
@@ -110,6 +116,7 @@ fn lsblk(words: &mut Words<'_>) -> Result<Request, ParseError> {
     }
 }
 
+/// Parses the arguments of `mount`: `-a`, or a device, a directory or both.
 fn mount(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let flags = flags(words, "--all|-a --types|-t= --options|-o=", "ssh HOST sudo mount -a")?;
     flags.at_most(if flags.has("--all") { 0 } else { 2 })?;
@@ -121,6 +128,7 @@ fn mount(words: &mut Words<'_>) -> Result<Request, ParseError> {
     command(HostAction::Mount(names.collect::<Result<_, _>>()?).on(Hosts::Unnamed))
 }
 
+/// Parses `VERB UNIT`. `status` is a query, and the other verbs are commands.
 fn systemctl(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let nearest = "ssh HOST systemctl status tikv-20160";
     let flags = flags(words, "--no-pager --full|-l", nearest)?;
@@ -129,6 +137,7 @@ fn systemctl(words: &mut Words<'_>) -> Result<Request, ParseError> {
     if change.is_none() && verb != "status" {
         return Err(words.error_at_end(Problem::NotModelled(nearest.to_owned())));
     }
+
     flags.at_most(2)?;
     let unit = flags.positional.get(1).ok_or_else(|| words.expected("expect-unit"))?.word();
     let unit = plain(Word { text: unit.text.trim_end_matches(".service"), ..unit })?;
@@ -150,6 +159,7 @@ pub(crate) fn cat(words: &mut Words<'_>) -> Result<Request, ParseError> {
     Ok(Request::Query(Query::File(files::file_name(file)?)))
 }
 
+/// Parses `[FLAGS] [USER@]HOST COMMAND`.
 fn ssh(words: &mut Words<'_>) -> Result<Request, ParseError> {
     // ssh's own flags stand before the host.
     while let Some(flag) = words.peek().filter(|word| word.text.starts_with('-')) {
@@ -158,10 +168,12 @@ fn ssh(words: &mut Words<'_>) -> Result<Request, ParseError> {
             words.word("expect-flag-value")?;
         }
     }
+
     let login = words.word("expect-host")?;
     let host = plain(Word { text: login.text.rsplit('@').next().unwrap_or_default(), ..login })?;
     let first = words.peek().ok_or_else(|| words.expected("expect-remote-command"))?;
-    let arguments: Vec<String> = words.arguments().into_iter().map(|it| it.text).collect();
+    let arguments: Vec<String> =
+        words.arguments().into_iter().map(|argument| argument.text).collect();
     remote(Hosts::Ssh(host), Word { text: &arguments.join(" "), ..first })
 }
 
@@ -172,7 +184,7 @@ fn exec(words: &mut Words<'_>) -> Result<Request, ParseError> {
     remote(Hosts::Exec(tiup::nodes(&flags)?), flags.value("--command").ok_or_else(missing)?)
 }
 
-/// Reads the command that is handed to the shell of these hosts.
+/// Parses `line`, the command that `ssh` or `tiup cluster exec` runs on `hosts`.
 #[expect(clippy::wildcard_enum_match_arm, reason = "few queries of many are about a host")]
 fn remote(hosts: Hosts, line: Word<'_>) -> Result<Request, ParseError> {
     let unknown = || line.error(Problem::NotModelled("ssh HOST df -h".to_owned()));
@@ -183,12 +195,14 @@ fn remote(hosts: Hosts, line: Word<'_>) -> Result<Request, ParseError> {
         not_modelled::check(&words, 0).map_err(|error| line.error(error.problem))?;
         return Err(unknown());
     }
+
+    // Parse it as if it were typed alone, and then fill in the hosts.
     let mut request = crate::parse(line.text).map_err(|error| line.error(error.problem))?;
-    let place = match &mut request {
-        Request::Command(Command::Machine(MachineCommand::OnHost(place, _))) => place,
+    let target = match &mut request {
+        Request::Command(Command::Machine(MachineCommand::OnHost(target, _))) => target,
         Request::Query(query) => match query.source_mut() {
-            Query::Host(place, _) | Query::RaftRegion { at: Place::Directory(place, _), .. } => {
-                place
+            Query::Host(target, _) | Query::RaftRegion { at: Place::Directory(target, _), .. } => {
+                target
             }
             Query::File(_) => return Err(unknown()),
             // The path that was given to tikv-ctl names its store.
@@ -196,7 +210,7 @@ fn remote(hosts: Hosts, line: Word<'_>) -> Result<Request, ParseError> {
         },
         Request::Command(_) | Request::Wait(_) => return Ok(request),
     };
-    *place = hosts;
+    *target = hosts;
     Ok(request)
 }
 

@@ -1,4 +1,4 @@
-//! `--jq`, or a pipe to jq: what jq makes of an answer in JSON.
+//! Parses and prints jq filters on queries: pd-ctl's `--jq` flag, and `| jq`.
 
 use crate::error::Problem;
 use crate::request::{Query, Request};
@@ -6,20 +6,20 @@ use crate::shell;
 
 const FLAG: &str = "--jq";
 
-/// The line without `--jq` and its filter, if it has one. Spaces take their place, so that columns
-/// stay as they were.
+/// If the line has `--jq`, returns the line without it, and the filter. Spaces replace the flag, so
+/// that errors keep their columns.
 pub(crate) fn split(line: &str) -> Option<(String, String)> {
-    let at = line.find(" --jq").map(|at| at + 1)?;
-    let after = &line[at + FLAG.len()..];
+    let flag_start = line.find(" --jq").map(|flag_start| flag_start + 1)?;
+    let after = &line[flag_start + FLAG.len()..];
     let value = after.strip_prefix('=').or_else(|| after.strip_prefix(' '))?;
     let start = line.len() - value.len();
     let (filter, length) = shell::word(value);
     let end = start + length;
-    let blank = " ".repeat(line[at..end].chars().count());
-    Some((format!("{}{blank}{}", &line[..at], &line[end..]), filter))
+    let blank = " ".repeat(line[flag_start..end].chars().count());
+    Some((format!("{}{blank}{}", &line[..flag_start], &line[end..]), filter))
 }
 
-/// The question whose answer goes through a filter.
+/// Attaches a `--jq` filter to a query. Fails if pd-ctl has no such flag for the request.
 pub(crate) fn filtered(request: Request, filter: String) -> Result<Request, Problem> {
     match request {
         Request::Query(query) if example(&query).is_some() => {
@@ -31,18 +31,20 @@ pub(crate) fn filtered(request: Request, filter: String) -> Result<Request, Prob
     }
 }
 
-/// The text of a filtered question.
+/// Prints a filtered query: with `--jq` where pd-ctl has that flag, and otherwise with a pipe.
 pub(crate) fn line(query: &Query, filter: &str) -> String {
-    let how = if example(query).is_some() { "--jq=" } else { "| jq " };
-    format!("{} {how}{}", crate::queries::line(query), shell::quoted(filter))
+    let separator = if example(query).is_some() { "--jq=" } else { "| jq " };
+    format!("{} {separator}{}", crate::queries::line(query), shell::quoted(filter))
 }
 
-/// The question whose answer a shell hands on to `program`, which has to be jq.
+/// Pipes the query's answer into `program`. Fails unless that is jq, and the answer is JSON and not
+/// filtered yet.
 pub(crate) fn piped(query: Query, program: &str) -> Result<Query, Problem> {
     let unfiltered = Problem::NotModelled(crate::queries::line(&query));
     if let Query::Jq { .. } = query {
         return Err(unfiltered);
     }
+
     let mut rest = program;
     let mut words = std::iter::from_fn(|| {
         rest = rest.trim_start();
@@ -51,19 +53,23 @@ pub(crate) fn piped(query: Query, program: &str) -> Result<Query, Problem> {
         (0 < length).then_some(word)
     });
     let is_jq = words.next().is_some_and(|program| program == "jq");
-    let filter = words.find(|word| is_jq && !word.starts_with('-'));
+    // The filter is jq's first argument that is not a flag.
+    let filter = words.find(|word| !word.starts_with('-'));
+
     let is_json =
         query.asks_pd() && query != Query::PdMetrics || matches!(query, Query::Members(_));
     if !is_jq || !is_json {
-        return Err(
-            example(&query).map_or(unfiltered, |filter| Problem::NotModelled(line(&query, filter)))
-        );
+        return Err(match example(&query) {
+            Some(filter) => Problem::NotModelled(line(&query, filter)),
+            None => unfiltered,
+        });
     }
     let filter = filter.unwrap_or_else(|| ".".to_owned());
     Ok(Query::Jq { query: Box::new(query), filter })
 }
 
-/// A filter for the answer to a question to which pd-ctl has the flag: it prints stores or regions.
+/// An example filter for the query. `None` if pd-ctl has no `--jq` for it: only queries of stores
+/// and Regions do.
 fn example(query: &Query) -> Option<&'static str> {
     if let Query::Stores(_) | Query::StoresShown(_) = query {
         return Some(".stores[].store.address");

@@ -8,14 +8,16 @@ use crate::flags::plain;
 use crate::words::{Word, number_up_to};
 
 /// Reads an argument as JSON.
-pub(crate) fn parse(at: Word<'_>) -> Result<Value, ParseError> {
-    serde_json::from_str(at.text).map_err(|error| at.error(Problem::Json(error.to_string())))
+pub(crate) fn parse(argument: Word<'_>) -> Result<Value, ParseError> {
+    serde_json::from_str(argument.text)
+        .map_err(|error| argument.error(Problem::Json(error.to_string())))
 }
 
 /// A part of a document. As in Go, one that is absent has its type's zero value.
 #[derive(Clone, Copy)]
 pub(crate) struct Field<'a> {
     pub(crate) value: &'a Value,
+    /// The argument that holds the document, at which errors are reported.
     pub(crate) at: Word<'a>,
 }
 
@@ -38,8 +40,10 @@ impl<'a> Field<'a> {
 
     /// A [`plain`] name.
     pub(crate) fn name(self) -> Result<String, ParseError> {
-        let name = plain(Word { text: &self.text(), ..self.at }).ok();
-        name.filter(|_| !self.is_absent()).ok_or_else(|| self.expected("expect-plain-name"))
+        match plain(Word { text: &self.text(), ..self.at }) {
+            Ok(name) if !self.is_absent() => Ok(name),
+            Ok(_) | Err(_) => Err(self.expected("expect-plain-name")),
+        }
     }
 
     pub(crate) fn name_or_empty(self) -> Result<String, ParseError> {
@@ -55,10 +59,13 @@ impl<'a> Field<'a> {
     }
 
     pub(crate) fn is_true(self) -> Result<bool, ParseError> {
-        let absent = self.is_absent().then_some(false);
-        absent.or(self.value.as_bool()).ok_or_else(|| self.expected("expect-boolean"))
+        if self.is_absent() {
+            return Ok(false);
+        }
+        self.value.as_bool().ok_or_else(|| self.expected("expect-boolean"))
     }
 
+    /// Parses each item of an array with `read`. An absent field is an empty list.
     pub(crate) fn list<T>(
         self,
         read: impl Fn(Field<'a>) -> Result<T, ParseError>,
@@ -70,6 +77,7 @@ impl<'a> Field<'a> {
         }
     }
 
+    /// The keys and values of an object. Keys must be plain names. An absent field has no entries.
     pub(crate) fn entries(self) -> Result<Vec<(String, Field<'a>)>, ParseError> {
         let entry = |(key, value): (&String, &'a Value)| {
             let key = Field { value: &key.as_str().into(), at: self.at }.name()?;

@@ -1,12 +1,13 @@
-//! What people type: one line is read into a [`Request`], whose `Display` writes it back.
+//! The grammar of the console. [`parse`] turns a typed line into a [`Request`], whose `Display`
+//! prints it again. Start at `parse_request`, which dispatches on the kind of line.
 //!
-//! Everything about a command stands together, in the module of its family: in `SYNTAX` how it is
-//! typed and read, from which completion, `help` and "did you mean" follow; in `OFFERS` the menus
-//! that it is in; and its text. To add a command, copy a row of each and change it. The texts are
-//! in the crate `text`, under the keys that stand in the rows.
+//! Commands are grouped into families, one module each. A family has a table `SYNTAX`, whose rows
+//! ([`Syntax`]) drive parsing, completion, `help` and "did you mean"; a table `OFFERS` of menu
+//! items; and functions that print its commands. To add a command, copy a row of each table, and
+//! add an arm in `recognize`. Rows name their texts by keys of the crate `text`.
 //!
-//! The lines are the operators' own. pd-ctl's commands may carry `pd-ctl` in front, or the longer
-//! `tiup ctl:v8.5.2 pd -u http://…`; SQL has no case.
+//! Lines are typed as on a real cluster. pd-ctl's commands may have `pd-ctl` in front, or the
+//! longer `tiup ctl:v8.5.2 pd -u http://…`. SQL is case-insensitive.
 
 // The families.
 mod clients;
@@ -46,6 +47,7 @@ pub mod look;
 pub mod menu;
 mod not_modelled;
 mod pasted;
+mod pattern;
 mod recognize;
 mod request;
 mod rule_json;
@@ -68,6 +70,7 @@ pub use help::{help, help_first, help_on};
 pub use host::HostQuery;
 pub use measure::{Bound, Measure};
 pub use pasted::{is_commented_command, pasted};
+pub use pattern::Slot;
 pub use pd_members::MemberQuery;
 pub use pipes::LineFilter;
 pub use queries::Top;
@@ -108,7 +111,7 @@ const SYNTAX: &[&[Syntax]] = &[
     tikv_test::SYNTAX,
 ];
 
-/// What menus offer, in their order within a group.
+/// The items of all menus, in their order within a group.
 const OFFERS: &[&[Offer]] = &[
     stores::OFFERS,
     network::OFFERS,
@@ -142,14 +145,19 @@ pub fn all_syntaxes() -> impl Iterator<Item = &'static Syntax> {
     SYNTAX.iter().flat_map(|family| family.iter())
 }
 
-/// The commands that a line can mean. Those of `tikv-test` serve tests and old saved runs, so they
-/// are only suggested once that word is typed.
+/// The commands that `line` can mean.
 fn syntaxes_for(line: &str) -> impl Iterator<Item = &'static Syntax> + use<> {
-    let wants_test = line.split_whitespace().next() == Some("tikv-test");
-    all_syntaxes().filter(move |syntax| wants_test || !syntax.words.starts_with("tikv-test"))
+    all_syntaxes().filter(is_visible_for(line))
 }
 
-/// What the real tool prints when it has accepted a command that is no SQL.
+/// Returns a filter for the commands that `line` can mean. Those of `tikv-test` serve tests and old
+/// saved runs, so they are hidden until that word is typed.
+fn is_visible_for(line: &str) -> impl Fn(&&Syntax) -> bool + use<> {
+    let wants_test = line.split_whitespace().next() == Some("tikv-test");
+    move |syntax| wants_test || !syntax.words.starts_with("tikv-test")
+}
+
+/// The real tool's output after it has accepted a command. Empty for SQL.
 pub fn reply(command: &sim::Command) -> &'static str {
     if let sim::Command::Pd(sim::PdCommand::SetStoreLimit { store: None, .. }) = command {
         return "Success! Set store limit successfully.";
@@ -180,11 +188,14 @@ pub fn parse_line(number: usize, line: &str) -> Result<Request, ParseError> {
     Ok(request)
 }
 
+/// Decides whether the line is SQL, a pipeline, a request for help, a shell command or another row
+/// of the grammar, and parses it. `number` is the line number for errors.
 fn read(number: usize, line: &str) -> Result<Request, ParseError> {
     let mut words = Words::of(number, line);
     if words.is_empty() {
         return Err(words.error_at_end(Problem::Empty));
     }
+
     if tables::is_sql(&words) {
         not_modelled::check(&words, 0)?;
         return tables::read(&mut words);
@@ -193,22 +204,28 @@ fn read(number: usize, line: &str) -> Result<Request, ParseError> {
     if let Some(word) = words.rest().find(|word| word.text.starts_with(['–', '—'])) {
         return Err(word.expected("expect-hyphen"));
     }
-    let at = |column| move |problem| ParseError { line: number, column, problem };
-    if let Some((command, program)) = shell::split_at(line, '|') {
-        let column = command.chars().count() + 1;
-        if let Some(joined) = piped_into_pd_ctl(command, program) {
-            return read(number, &joined).map_err(|error| at(1)(error.problem));
+
+    // Pipes and `--jq` are split off first, and the rest is parsed as a line of its own.
+    let error_at = |column, problem| ParseError { line: number, column, problem };
+    if let Some((command, programs)) = shell::split_at(line, '|') {
+        if let Some(joined) = piped_into_pd_ctl(command, programs) {
+            return read(number, &joined).map_err(|error| error_at(1, error.problem));
         }
-        return pipes::piped(parse_line(number, command)?, program).map_err(at(column));
+        let pipe_column = command.chars().count() + 1;
+        let request = parse_line(number, command)?;
+        return pipes::piped(request, programs).map_err(|problem| error_at(pipe_column, problem));
     }
     if let Some((command, filter)) = jq::split(line) {
-        return jq::filtered(parse_line(number, &command)?, filter).map_err(at(1));
+        let request = parse_line(number, &command)?;
+        return jq::filtered(request, filter).map_err(|problem| error_at(1, problem));
     }
+
     words.unquote();
     words.strip_path();
     if let Some(topic) = help_topic(&words) {
-        return help::read(&Words::of(number, &topic)).map_err(|error| at(1)(error.problem));
+        return help::read(&Words::of(number, &topic)).map_err(|error| error_at(1, error.problem));
     }
+
     let is_for_pd_ctl = skip_tool(&mut words)?;
     // What is left of `tiup ctl:VERSION tikv`.
     if words.skip("tikv") {
@@ -217,6 +234,7 @@ fn read(number: usize, line: &str) -> Result<Request, ParseError> {
     if !is_for_pd_ctl && let Some(request) = host::read(&mut words) {
         return request;
     }
+
     let known = syntaxes_for(line).filter(|syntax| !is_for_pd_ctl || syntax.tool() == Tool::PdCtl);
     let known: Vec<&Syntax> = known.collect();
     let length = syntax::longest(&words, known.iter().copied()).map_or(0, |(length, _)| length);
@@ -224,35 +242,45 @@ fn read(number: usize, line: &str) -> Result<Request, ParseError> {
     syntax::read(&mut words, &known, is_for_pd_ctl)
 }
 
-/// The command about which a line asks the tool itself: with `--help`, with `pd-ctl help`, or with
-/// `pd-ctl` alone.
+/// If the line asks a tool for help (`--help`, `pd-ctl help`, or `pd-ctl` alone), returns the words
+/// of the command that it asks about.
 fn help_topic(words: &Words<'_>) -> Option<String> {
     let mut rest = words.clone();
     let is_for_pd_ctl = skip_tool(&mut rest).ok()?;
-    let is_asked = is_for_pd_ctl && (rest.is_empty() || rest.skip("help"));
+    let has_help_command = is_for_pd_ctl && (rest.is_empty() || rest.skip("help"));
     let mut topic: Vec<&str> = rest.rest().map(|word| word.text).collect();
+
     // To `df`, `-h` means something else.
-    let is_short = is_for_pd_ctl || matches!(topic[..], ["tiup" | "tikv-ctl", ..]);
-    let flag = topic.pop_if(|last| *last == "--help" || is_short && *last == "-h");
+    let has_short_flag = is_for_pd_ctl || matches!(topic[..], ["tiup" | "tikv-ctl", ..]);
+    let help_flag = topic.pop_if(|last| *last == "--help" || has_short_flag && *last == "-h");
+    if !has_help_command && help_flag.is_none() {
+        return None;
+    }
+
     if is_for_pd_ctl && !topic.is_empty() {
         topic.insert(0, "pd-ctl");
     }
-    (is_asked || flag.is_some()).then(|| topic.join(" "))
+    Some(topic.join(" "))
 }
 
-/// `echo 'store 1' | pd-ctl` as `pd-ctl store 1`: pd-ctl appends its input to its arguments.
+/// Rewrites `echo 'store 1' | pd-ctl` as `pd-ctl store 1`, because pd-ctl appends its input to its
+/// arguments. `None` for any other pipeline.
 fn piped_into_pd_ctl(command: &str, program: &str) -> Option<String> {
-    let (mut echo, mut tool) = (Words::of(1, command), Words::of(1, program));
+    let mut echo = Words::of(1, command);
+    let mut tool = Words::of(1, program);
     tool.strip_path();
-    (echo.skip("echo") && skip_tool(&mut tool) == Ok(true)).then(|| {
-        let input: Vec<String> = echo.arguments().into_iter().map(|word| word.text).collect();
-        let end = shell::split_at(program, '|').map_or(program.len(), |(first, _)| first.len());
-        format!("{} {} {}", &program[..end], input.join(" "), &program[end..])
-    })
+    if !echo.skip("echo") || skip_tool(&mut tool) != Ok(true) {
+        return None;
+    }
+
+    let input: Vec<String> = echo.arguments().into_iter().map(|word| word.text).collect();
+    let pd_ctl = shell::split_at(program, '|').map_or(program, |(first, _)| first);
+    let later_pipes = &program[pd_ctl.len()..];
+    Some(format!("{pd_ctl} {} {later_pipes}", input.join(" ")))
 }
 
-/// Reads `pd-ctl`, or `tiup ctl:VERSION pd`, and the flags that say where PD is. Returns whether
-/// there was such a thing: what follows is then for pd-ctl alone.
+/// Consumes `pd-ctl` or `tiup ctl:VERSION pd`, and the flags for connecting to PD. Returns whether
+/// the line is for pd-ctl. Of `tiup ctl:VERSION tikv`, leaves `tikv` to be read.
 fn skip_tool(words: &mut Words<'_>) -> Result<bool, ParseError> {
     let mut ahead = words.clone();
     let is_ctl = |word: Word<'_>| word.text == "ctl" || word.text.starts_with("ctl:");
@@ -265,13 +293,15 @@ fn skip_tool(words: &mut Words<'_>) -> Result<bool, ParseError> {
     } else if !words.skip("pd-ctl") {
         return Ok(false);
     }
+
     words.drop_flags(&["-u", "--pd"], "expect-pd-address")?;
     words.drop_flags(&["--cacert", "--cert", "--key"], "expect-flag-value")?;
     // These belong to pd-ctl itself, and none of its commands takes them.
-    let own = ["-i", "--interact", "-d", "--detach", "-h", "--help"];
-    if words.rest().all(|word| own.contains(&word.text)) {
+    let global_flags = ["-i", "--interact", "-d", "--detach", "-h", "--help"];
+    if words.rest().all(|word| global_flags.contains(&word.text)) {
         while words.next().is_some() {}
     }
+
     match words.peek().filter(|word| word.text.starts_with('-')) {
         Some(flag) => Err(flag.error(Problem::UnknownFlag(flag.text.to_owned()))),
         None => Ok(true),

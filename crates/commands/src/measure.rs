@@ -61,6 +61,7 @@ impl Bound {
         }
     }
 
+    /// Parses `at least N`, `at most N` or `exactly N`.
     pub(crate) fn read(words: &mut Words<'_>) -> Result<Bound, ParseError> {
         let what = "expect-bound";
         if words.skip("exactly") {

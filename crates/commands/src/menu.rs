@@ -1,5 +1,6 @@
-//! Menus: what can be done to a part of the cluster. Each family of commands has a table of its
-//! `Offer`s beside them; here stands what an offer is made from.
+//! The context menus of the cluster's parts. Each family of commands has a table of
+//! [`MenuItemSpec`]s. [`actions`] turns them into the items for one store, Region or table, which a
+//! [`MenuContext`] describes.
 
 use std::ops::Range;
 
@@ -9,28 +10,42 @@ use sim::store::{Engine, StoreStatus};
 use sim::{Command, RegionId, StoreId, TableId};
 use text::Lang;
 
+use crate::pattern::{ArgWord, Slot, patterns};
 use crate::request::{Query, Request, Wait};
 use crate::{Condition, DEFAULT_LIMIT_MS, OFFERS};
 
-/// Something that can be done, or looked at.
+/// A menu item, with its request filled in.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Action {
     pub group: Group,
     pub label: String,
     pub request: Request,
-    /// Which word of its text, from 0, people change before it is carried out.
-    pub edit: Option<usize>,
+    /// The argument that the user is asked to change before the request is carried out.
+    pub edit: Option<EditedArgument>,
     /// Whether it destroys what cannot be restored.
     pub care: Care,
-    /// Why it makes no sense at the moment.
+    /// Why the item is disabled now, if it is.
     pub idle: Option<&'static str>,
+}
+
+/// An argument of a menu item's command line, for which the item only has an example value.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum EditedArgument {
+    /// The first word that fills this slot of the command's pattern.
+    First(Slot),
+    /// The last word that fills this slot.
+    Last(Slot),
+    /// The first word for which the pattern has alternatives, such as `true|false`.
+    Choice,
+    /// The word after this key of an inline file, whose content the pattern does not describe.
+    After(&'static str),
 }
 
 /// Whether an action destroys what cannot be restored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Care {
     Ordinary,
-    /// It does: data, or PD's record of a store.
+    /// It destroys data, or PD's record of a store.
     Dangerous,
 }
 
@@ -47,9 +62,9 @@ pub enum Group {
     Pd,
     /// Tables and the clients that use them.
     Table,
-    /// What changes nothing.
+    /// Queries.
     Look,
-    /// What lets time pass.
+    /// Waits, which let simulated time pass.
     Wait,
 }
 
@@ -69,22 +84,23 @@ impl Group {
     }
 }
 
+/// The part of the cluster whose menu an item is in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Menu {
     Cluster,
     Pd,
     Store,
     Region,
-    /// A region's, once for each neighbour.
+    /// A Region's menu, once for each neighbouring Region.
     Neighbour,
-    /// A region's, once for each store, and the one of a region on a store.
+    /// A Region's menu, once for each store; and the menu of a Region on a store.
     Replica,
-    /// The one of a region on a store.
+    /// The menu of a Region on a store.
     Peer,
     Table,
 }
 
-/// An action as its table has it.
+/// The definition of a menu item: a row of a family's table.
 pub(crate) struct Offer {
     menus: &'static [Menu],
     group: Group,
@@ -93,7 +109,7 @@ pub(crate) struct Offer {
     when: When,
     /// The command; `None` where the cluster lacks what it needs.
     make: fn(&MenuContext<'_>) -> Option<Request>,
-    edit: Option<usize>,
+    edit: Option<EditedArgument>,
     care: Care,
 }
 
@@ -108,9 +124,24 @@ pub(crate) const fn offer(
 }
 
 impl Offer {
-    /// The action asks for this word of its text, from 0, before it is carried out.
-    pub(crate) const fn edit(self, word: usize) -> Offer {
-        Offer { edit: Some(word), ..self }
+    /// Lets the user edit the first argument that fills `slot` before the command is carried out.
+    pub(crate) const fn edit(self, slot: Slot) -> Offer {
+        Offer { edit: Some(EditedArgument::First(slot)), ..self }
+    }
+
+    /// Like [`Self::edit`], for the last argument that fills `slot`.
+    pub(crate) const fn edit_last(self, slot: Slot) -> Offer {
+        Offer { edit: Some(EditedArgument::Last(slot)), ..self }
+    }
+
+    /// Like [`Self::edit`], for the argument that is a choice of keywords.
+    pub(crate) const fn edit_choice(self) -> Offer {
+        Offer { edit: Some(EditedArgument::Choice), ..self }
+    }
+
+    /// Like [`Self::edit`], for the value of `key` in the command's inline file.
+    pub(crate) const fn edit_after(self, key: &'static str) -> Offer {
+        Offer { edit: Some(EditedArgument::After(key)), ..self }
     }
 
     /// The action destroys what cannot be restored.
@@ -118,6 +149,7 @@ impl Offer {
         Offer { care: Care::Dangerous, ..self }
     }
 
+    /// The menu item for `ctx`. `None` if the cluster lacks something that the request needs.
     fn action(&self, ctx: &MenuContext<'_>, lang: Lang) -> Option<Action> {
         let request = (self.make)(ctx)?;
         let store = ctx.store.map_or(StoreId(0), |store| store.id);
@@ -139,19 +171,41 @@ pub fn actions(menu: Menu, ctx: &MenuContext<'_>, lang: Lang) -> Vec<Action> {
 }
 
 impl Action {
-    /// The part of `line`, the text of its command, that people change first; in bytes.
+    /// The byte range in `line`, the printed request, that the console selects for the user to
+    /// overwrite. `None` if the action has no argument to edit.
     pub fn edited_part(&self, line: &str) -> Option<Range<usize>> {
-        let mut from = 0;
-        let word = line.split(' ').nth(self.edit?)?;
-        for before in line.split(' ').take(self.edit?) {
-            from += before.len() + 1;
-        }
+        let words: Vec<&str> = line.split(' ').collect();
+        let index = self.edited_word(&words)?;
+        let word = words.get(index)?;
+        let word_start: usize = words[..index].iter().map(|earlier| earlier.len() + 1).sum();
+
+        // Of `--state=Up` or `zone=z1`, only the value is selected; and never SQL's final `;`.
         let value = word.rsplit('=').next().unwrap_or(word);
-        from += word.len() - value.len();
-        Some(from..from + value.trim_end_matches(';').len())
+        let start = word_start + word.len() - value.len();
+        Some(start..start + value.trim_end_matches(';').len())
+    }
+
+    /// The index of the argument to edit among the `words` of the printed request.
+    fn edited_word(&self, words: &[&str]) -> Option<usize> {
+        let edit = self.edit?;
+        let syntax = self.request.syntax()?;
+        let pattern = patterns().iter().find(|pattern| pattern.syntax == syntax)?;
+
+        // Patterns begin after `pd-ctl`.
+        let skipped = usize::from(words.first() == Some(&"pd-ctl"));
+        let words = &words[skipped..];
+        let matched: Vec<&ArgWord> = pattern.match_words(words)?;
+        let index = match edit {
+            EditedArgument::First(slot) => matched.iter().position(|arg| arg.has_slot(slot))?,
+            EditedArgument::Last(slot) => matched.iter().rposition(|arg| arg.has_slot(slot))?,
+            EditedArgument::Choice => matched.iter().position(|arg| arg.alternatives.len() > 1)?,
+            EditedArgument::After(key) => words.iter().position(|word| *word == key)? + 1,
+        };
+        Some(skipped + index)
     }
 }
 
+/// The state of the cluster that menus depend on.
 #[derive(Clone, Debug, Default)]
 pub struct Facts<'a> {
     /// Its stores, those that PD has forgotten included.
@@ -225,9 +279,9 @@ impl Facts<'_> {
         names.find(is_free).expect("there are fewer tables than numbers")
     }
 
-    /// The stores that an unsafe recovery must name, if there are any: all that PD has on record
-    /// and that do not run. `None` while PD does not hear a running store, whose report it would
-    /// wait for.
+    /// The stores that an unsafe recovery must name: all stopped ones that PD has a record of.
+    /// `None` if there are none, or if PD does not hear a running store, whose report it would wait
+    /// for.
     pub(crate) fn failed(&self) -> Option<Vec<StoreId>> {
         let silent = [Some(StoreStatus::Disconnected), Some(StoreStatus::Down)];
         if self.stores.iter().any(|store| store.is_running && silent.contains(&store.status)) {
@@ -296,11 +350,12 @@ fn some<T>(items: impl Iterator<Item = T>) -> Option<Vec<T>> {
     (!items.is_empty()).then_some(items)
 }
 
+/// Wraps a command as a menu item's request.
 pub(crate) fn ask(command: impl Into<Command>) -> Option<Request> {
     Some(Request::Command(command.into()))
 }
 
-/// Offers a question.
+/// Wraps a query as a menu item's request.
 pub(crate) fn look(query: Query) -> Option<Request> {
     Some(Request::Query(query))
 }
@@ -310,10 +365,11 @@ pub(crate) fn until(condition: Condition) -> Option<Request> {
     Some(Request::Wait(Wait::Until { condition, at_most_ms: DEFAULT_LIMIT_MS }))
 }
 
-/// When an action makes sense: the key of the text that says why it does not, or nothing.
+/// Returns the text key of the reason why a menu item is disabled, or `None` if it is enabled.
 pub(crate) type When = fn(&MenuContext<'_>) -> Option<&'static str>;
 
-/// The conditions of [`Offer`]s.
+/// The conditions under which menu items are enabled. Each returns `None` if it holds, or else the
+/// text key of the reason why the item is disabled.
 pub(crate) mod when {
     use super::{Engine, MenuContext, PeerRole, StoreFacts, StoreStatus};
 
@@ -379,14 +435,14 @@ pub(crate) mod when {
         unless(!ctx.cluster.is_recovering, "idle-recovery")
     }
 
-    /// PD would wait for no stopped store: `--auto-detect` takes only those for failed that PD has
-    /// no record of, or as Tombstone.
+    /// No stopped store would block the recovery. `--auto-detect` treats a store as failed only if
+    /// PD has no record of it or it is Tombstone, and waits for reports from all others.
     pub(crate) fn none_awaited(ctx: &MenuContext<'_>) -> Reason {
         let is_awaited = |store: &StoreFacts<'_>| {
             !store.is_running && store.status.is_some() && !is_tombstone(store)
         };
-        let some = ctx.cluster.stores.iter().any(is_awaited);
-        not_recovering(ctx).or_else(|| unless(!some, "idle-stores-awaited"))
+        let is_any_awaited = ctx.cluster.stores.iter().any(is_awaited);
+        not_recovering(ctx).or_else(|| unless(!is_any_awaited, "idle-stores-awaited"))
     }
 
     pub(crate) fn operator(ctx: &MenuContext<'_>) -> Reason {
@@ -413,7 +469,8 @@ pub(crate) mod when {
 
     /// The region has a voter on the store that can become its leader.
     pub(crate) fn follower(ctx: &MenuContext<'_>) -> Reason {
-        let leads = ctx.store().is_some() && ctx.region.and_then(|r| r.leader) == ctx.store();
+        let leads =
+            ctx.store().is_some() && ctx.region.and_then(|region| region.leader) == ctx.store();
         let is_learner = ctx.peer().is_some_and(|peer| peer.role == PeerRole::Learner);
         member(ctx)
             .or_else(|| unless(!leads, "idle-is-leader"))
@@ -426,8 +483,8 @@ pub(crate) mod when {
         unless(ctx.table.is_some_and(|table| 0 < table.replicas), "idle-no-replica")
     }
 
-    /// There are TiFlash stores for `COUNT` replicas. A table that has so many is no reason: the
-    /// statement makes them unavailable and adds them again.
+    /// The cluster has enough TiFlash stores for `COUNT` replicas. The item stays enabled if the
+    /// table already has that many: the statement then makes them unavailable and adds them again.
     pub(crate) fn stores_for<const COUNT: usize>(ctx: &MenuContext<'_>) -> Reason {
         let is_there = |store: &&StoreFacts<'_>| {
             let is_gone = store.status.is_none() || is_tombstone(store);

@@ -6,13 +6,14 @@ use text::{Lang, text};
 
 use crate::error::{ParseError, Problem};
 use crate::menu::{Group::Look, Group::Network, Menu, MenuContext, Offer, ask, look, offer, when};
+use crate::pattern::Slot;
 use crate::request::{Query, Request, command};
 use crate::syntax::{Syntax, other};
 use crate::words::{List, Span, Words, number};
 
 const MESSAGES: &str = "[RATE%] [MSG] [region REGION] STORE,… [<->] STORE,…";
 
-#[rustfmt::skip] // A table; broken over lines it cannot be read as one.
+#[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
     other("cut", "STORE,… [->] STORE,…|pd", "command-cut", |words| {
         let links = links(BOTH_WAYS, words)?;
@@ -43,35 +44,36 @@ pub(crate) const SYNTAX: &[Syntax] = &[
 #[rustfmt::skip]
 pub(crate) const OFFERS: &[Offer] = &[
     offer(&[Menu::Store], Network, "menu-cut-stores", when::always,
-        |at| ask(Command::Cut(links_to(at, at.others()?)?))),
+        |ctx| ask(Command::Cut(links_to(ctx, ctx.others()?)?))),
     offer(&[Menu::Store], Network, "menu-cut-pd", when::always,
-        |at| ask(Command::Cut(links_to(at, vec![Node::Pd])?))),
+        |ctx| ask(Command::Cut(links_to(ctx, vec![Node::Pd])?))),
     offer(&[Menu::Store], Network, "menu-cut-all", when::always,
-        |at| ask(Command::Cut(links_to_all(at)?))),
+        |ctx| ask(Command::Cut(links_to_all(ctx)?))),
     offer(&[Menu::Store], Network, "menu-cut-sent", when::always,
-        |at| ask(Command::Cut(Links { both_ways: false, ..links_to(at, at.others()?)? }))),
-    offer(&[Menu::Store], Network, "menu-cut-received", when::always, |at| {
-        let Links { from, to, .. } = links_to(at, at.others()?)?;
+        |ctx| ask(Command::Cut(Links { both_ways: false, ..links_to(ctx, ctx.others()?)? }))),
+    offer(&[Menu::Store], Network, "menu-cut-received", when::always, |ctx| {
+        let Links { from, to, .. } = links_to(ctx, ctx.others()?)?;
         ask(Command::Cut(Links { from: to, to: from, both_ways: false }))
     }),
     offer(&[Menu::Store], Network, "menu-cut-some", when::always,
-        |at| ask(Command::Cut(links_to(at, vec![at.other()?.into()])?))).edit(2),
+        |ctx| ask(Command::Cut(links_to(ctx, vec![ctx.other()?.into()])?))).edit_last(Slot::Store),
     offer(&[Menu::Store], Network, "menu-delay", when::always,
-        |at| ask(Command::Delay { links: links_to(at, at.others()?)?, by_ms: 200 })).edit(4),
+        |ctx| ask(Command::Delay { links: links_to(ctx, ctx.others()?)?, by_ms: 200 }))
+        .edit(Slot::Span),
     offer(&[Menu::Store], Network, "menu-drop", when::always,
-        |at| lossy(at, MessageFault::Drop)).edit(1),
+        |ctx| lossy(ctx, MessageFault::Drop)).edit(Slot::Percent),
     offer(&[Menu::Store], Network, "menu-duplicate", when::always,
-        |at| lossy(at, MessageFault::Duplicate)).edit(1),
+        |ctx| lossy(ctx, MessageFault::Duplicate)).edit(Slot::Percent),
     offer(&[Menu::Store], Network, "menu-reorder", when::always,
-        |at| lossy(at, MessageFault::Reorder)).edit(1),
+        |ctx| lossy(ctx, MessageFault::Reorder)).edit(Slot::Percent),
     offer(&[Menu::Store], Network, "menu-heal-store", when::always,
-        |at| ask(Command::Heal(Some(links_to_all(at)?)))),
+        |ctx| ask(Command::Heal(Some(links_to_all(ctx)?)))),
     offer(&[Menu::Peer], Network, "menu-drop-peer", when::member,
-        |at| drop_of_peer(at, None, 100)).edit(1),
+        |ctx| drop_of_peer(ctx, None, 100)).edit(Slot::Percent),
     offer(&[Menu::Peer], Network, "menu-drop-peer-off", when::member,
-        |at| drop_of_peer(at, None, 0)),
+        |ctx| drop_of_peer(ctx, None, 0)),
     offer(&[Menu::Peer], Network, "menu-drop-peer-kind", when::member,
-        |at| drop_of_peer(at, Some(MessageKind::MsgAppend), 100)).edit(1),
+        |ctx| drop_of_peer(ctx, Some(MessageKind::MsgAppend), 100)).edit(Slot::Percent),
     offer(&[Menu::Cluster], Network, "menu-heal-all", when::always, |_| ask(Command::Heal(None))),
     offer(&[Menu::Cluster], Look, "command-faults", when::always, |_| look(Query::Faults)),
 ];
@@ -81,30 +83,32 @@ const BOTH_WAYS: bool = true;
 const ONE_WAY: bool = false;
 
 /// The links between the store and others, in both directions.
-fn links_to(at: &MenuContext<'_>, to: Vec<Node>) -> Option<Links> {
-    Some(Links { from: vec![at.store()?.into()], to, both_ways: true })
+fn links_to(ctx: &MenuContext<'_>, to: Vec<Node>) -> Option<Links> {
+    Some(Links { from: vec![ctx.store()?.into()], to, both_ways: true })
 }
 
-fn links_to_all(at: &MenuContext<'_>) -> Option<Links> {
-    let mut others = at.others()?;
+fn links_to_all(ctx: &MenuContext<'_>) -> Option<Links> {
+    let mut others = ctx.others()?;
     others.push(Node::Pd);
-    links_to(at, others)
+    links_to(ctx, others)
 }
 
-fn lossy(at: &MenuContext<'_>, message_fault: MessageFault) -> Option<Request> {
+/// A request that applies the fault to 10% of the messages between the menu's store and all others.
+fn lossy(ctx: &MenuContext<'_>, message_fault: MessageFault) -> Option<Request> {
     let message_faults = MessageFaults { message_fault, kind: None, region: None };
-    let links = links_to(at, at.others()?)?;
+    let links = links_to(ctx, ctx.others()?)?;
     ask(Command::SetMessageFaults { links, message_faults, percent: 10 })
 }
 
-fn drop_of_peer(at: &MenuContext<'_>, kind: Option<MessageKind>, percent: u64) -> Option<Request> {
-    let region = Some(at.region()?);
+fn drop_of_peer(ctx: &MenuContext<'_>, kind: Option<MessageKind>, percent: u64) -> Option<Request> {
+    let region = Some(ctx.region()?);
     let message_faults = MessageFaults { message_fault: MessageFault::Drop, kind, region };
-    let links = links_to(at, at.other_members()?)?;
+    let links = links_to(ctx, ctx.other_members()?)?;
     ask(Command::SetMessageFaults { links, message_faults, percent })
 }
 
-/// Two groups: `1,2 -> 5,6` or `1,2 <-> 5,6`.
+/// Parses two groups of nodes: `1,2 -> 5,6` or `1,2 <-> 5,6`. `both_ways` applies if there is no
+/// arrow.
 fn links(both_ways: bool, words: &mut Words<'_>) -> Result<Links, ParseError> {
     let from = words.nodes()?;
     let both_ways = !words.skip("->") && (words.skip("<->") || both_ways);
@@ -112,7 +116,7 @@ fn links(both_ways: bool, words: &mut Words<'_>) -> Result<Links, ParseError> {
     Ok(Links { from, to, both_ways })
 }
 
-/// `10% MsgAppend region 7 1,2 5,6`: all but the groups may be left out.
+/// Parses `10% MsgAppend region 7 1,2 5,6`. Everything but the two groups of nodes is optional.
 fn messages(message_fault: MessageFault, words: &mut Words<'_>) -> Result<Request, ParseError> {
     let what = "expect-messages";
     let percent = match words.peek() {
@@ -157,7 +161,8 @@ pub(crate) fn heal(links: Option<&Links>) -> String {
     links.map_or("heal".to_owned(), |links| format!("heal {}", groups(links, BOTH_WAYS)))
 }
 
-/// The two groups, with an arrow only where they are not what the command means without one.
+/// Prints the two groups of nodes. The arrow is omitted if `without_arrow`, the command's default
+/// for `both_ways`, applies.
 fn groups(links: &Links, without_arrow: bool) -> String {
     if links.both_ways == without_arrow {
         return format!("{} {}", List::<Node>(&links.from), List::<Node>(&links.to));

@@ -1,11 +1,12 @@
-//! What the real tools know and the simulation does not: the answer says so, and names the nearest
-//! command that there is. None of those destroys data.
+//! Recognizes commands that the real tools have and the simulation lacks, so that the error can say
+//! so and suggest the nearest simulated command. No suggestion destroys data.
 
 use crate::error::{ParseError, Problem};
 use crate::words::Words;
 
-/// How a command begins, in small letters, and what comes nearest. `a|b` is a choice, `…` any word.
-#[rustfmt::skip] // A table; broken over lines it cannot be read as one.
+/// The first words of such a command, in lower case, and the suggestion. `a|b` is a choice, and `…`
+/// is any word.
+#[rustfmt::skip] // Keeps the rows of the table compact.
 const NEAREST: &[(&str, &str)] = &[
     ("label store|isolation", "pd-ctl label"),
     ("member leader_priority", "pd-ctl member"),
@@ -100,8 +101,8 @@ fn reads_log(typed: &[String]) -> bool {
     program == "journalctl" || READERS.contains(&program.as_str()) && names_log
 }
 
-/// The answer to a command that only the real tool has: one that begins with more words of this
-/// list than with those of a command that there is.
+/// Fails if the line reads a log file, or matches an entry of `NEAREST` with more than `known`
+/// words. `known` is the number of words that match a simulated command.
 pub(crate) fn check(words: &Words<'_>, known: usize) -> Result<(), ParseError> {
     let typed = words.rest().map(|word| word.text.trim_end_matches(';').to_ascii_lowercase());
     let typed: Vec<String> = typed.collect();
@@ -110,17 +111,17 @@ pub(crate) fn check(words: &Words<'_>, known: usize) -> Result<(), ParseError> {
     {
         return Err(program.error(Problem::LogOnHost));
     }
-    let is_meant = |(expected, typed): (&str, &String)| {
+
+    let matches = |(expected, typed): (&str, &String)| {
         expected == "…" || expected.split('|').any(|choice| choice == typed)
     };
-    let begins = |beginning: &str| {
-        let is_begun = beginning.split(' ').zip(&typed).all(is_meant);
-        is_begun.then(|| beginning.split(' ').count()).filter(|count| *count <= typed.len())
-    };
-    let found =
-        NEAREST.iter().filter_map(|(beginning, nearest)| Some((begins(beginning)?, nearest)));
-    match (found.max_by_key(|(length, _)| *length), words.peek()) {
-        (Some((length, nearest)), Some(word)) if known < length => {
+    let matching_entries = NEAREST.iter().filter_map(|(pattern, nearest)| {
+        let length = pattern.split(' ').count();
+        let is_match = typed.len() >= length && pattern.split(' ').zip(&typed).all(matches);
+        is_match.then_some((length, nearest))
+    });
+    match (matching_entries.max_by_key(|(length, _)| *length), words.peek()) {
+        (Some((length, nearest)), Some(word)) if length > known => {
             Err(word.error(Problem::NotModelled((*nearest).to_owned())))
         }
         _ => Ok(()),

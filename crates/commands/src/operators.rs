@@ -8,6 +8,7 @@ use sim::{AddOperator, PdCommand, RegionId, StoreId};
 
 use crate::error::{ParseError, Problem};
 use crate::menu::{Group, Menu, Offer, ask, offer, when};
+use crate::pattern::Slot;
 use crate::pd::{argument, go_number, numbers, usage};
 use crate::request::{Request, command};
 use crate::syntax::{Syntax, pd_ctl};
@@ -30,6 +31,13 @@ macro_rules! operators {
             })
             .replies(CREATED)
         ),+];
+
+        /// The key of the help text of the operator's row in [`BY_IDS`].
+        pub(crate) fn help_key(operator: &AddOperator) -> &'static str {
+            match operator {
+                $(AddOperator::$variant { .. } => $help),+
+            }
+        }
 
         /// The text of an operator whose arguments are ids.
         pub(crate) fn line(operator: &AddOperator) -> String {
@@ -62,7 +70,7 @@ operators! {
 const SPLIT_REGION: &str =
     "operator add split-region <region_id> [--policy=scan|approximate|usekey] [flags]";
 
-#[rustfmt::skip] // A table; broken over lines it cannot be read as one.
+#[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
     pd_ctl("operator add transfer-region", "REGION STORE…", "command-transfer-region", |words| {
         let usage = "operator add transfer-region <region_id> <to_store_id>... [flags]";
@@ -84,25 +92,25 @@ pub(crate) const SYNTAX: &[Syntax] = &[
 #[rustfmt::skip]
 pub(crate) const OFFERS: &[Offer] = &[
     offer(&[Menu::Replica], Group::Replicas, "menu-transfer-leader", when::follower,
-        |at| ask(AddOperator::TransferLeader { region: at.region()?, store: at.store()? })),
+        |ctx| ask(AddOperator::TransferLeader { region: ctx.region()?, store: ctx.store()? })),
     offer(&[Menu::Replica], Group::Replicas, "menu-remove-peer", when::one_of_many,
-        |at| ask(AddOperator::RemovePeer { region: at.region()?, store: at.store()? })),
-    offer(&[Menu::Replica], Group::Replicas, "menu-transfer-peer", when::member, |at| {
-        let (region, from, to) = (at.region()?, at.store()?, at.free_store()?);
+        |ctx| ask(AddOperator::RemovePeer { region: ctx.region()?, store: ctx.store()? })),
+    offer(&[Menu::Replica], Group::Replicas, "menu-transfer-peer", when::member, |ctx| {
+        let (region, from, to) = (ctx.region()?, ctx.store()?, ctx.free_store()?);
         ask(AddOperator::TransferPeer { region, from, to })
-    }).edit(6),
+    }).edit(Slot::ToStore),
     offer(&[Menu::Replica], Group::Replicas, "menu-add-peer", when::no_member,
-        |at| ask(AddOperator::AddPeer { region: at.region()?, store: at.store()? })),
+        |ctx| ask(AddOperator::AddPeer { region: ctx.region()?, store: ctx.store()? })),
     offer(&[Menu::Replica], Group::Replicas, "menu-add-learner", when::no_member,
-        |at| ask(AddOperator::AddLearner { region: at.region()?, store: at.store()? })),
-    offer(&[Menu::Region], Group::Ranges, "menu-split-region", when::led, |at| {
-        let (region, policy) = (at.region()?, SplitPolicy::Scan);
+        |ctx| ask(AddOperator::AddLearner { region: ctx.region()?, store: ctx.store()? })),
+    offer(&[Menu::Region], Group::Ranges, "menu-split-region", when::led, |ctx| {
+        let (region, policy) = (ctx.region()?, SplitPolicy::Scan);
         ask(PdCommand::SplitRegion { region, policy, keys: Vec::new() })
     }),
     offer(&[Menu::Neighbour], Group::Ranges, "menu-merge-region", when::led,
-        |at| ask(AddOperator::MergeRegion { source: at.region()?, target: at.neighbour? })),
+        |ctx| ask(AddOperator::MergeRegion { source: ctx.region()?, target: ctx.neighbour? })),
     offer(&[Menu::Region], Group::Pd, "command-remove-operator", when::operator,
-        |at| ask(PdCommand::RemoveOperator(at.region()?))),
+        |ctx| ask(PdCommand::RemoveOperator(ctx.region()?))),
 ];
 
 /// The text of `operator add split-region`.
@@ -116,9 +124,11 @@ pub(crate) fn split_line(region: RegionId, policy: SplitPolicy, keys: &[Key]) ->
     format!("pd-ctl operator add split-region {region} --policy={policy}{keys}")
 }
 
+/// Parses the arguments of `operator add split-region`.
 fn split_region(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let region = RegionId(go_number(argument(words, SPLIT_REGION)?)?);
-    let (mut policy, mut keys) = (SplitPolicy::Scan, Vec::new());
+    let mut policy = SplitPolicy::Scan;
+    let mut keys = Vec::new();
     while let Some(word) = words.next() {
         let (flag, value) = match word.text.split_once('=') {
             Some((flag, value)) => (flag, Some(Word { text: value, ..word })),
@@ -148,10 +158,11 @@ fn split_region(words: &mut Words<'_>) -> Result<Request, ParseError> {
             _ => return Err(usage(word, SPLIT_REGION)),
         }
     }
+
     match (policy, keys.is_empty()) {
         (SplitPolicy::UseKey, true) => Err(words.expected("expect-split-keys")),
         (SplitPolicy::UseKey, false) => command(PdCommand::SplitRegion { region, policy, keys }),
-        // PD reads the keys with that policy only.
+        // PD ignores the keys unless the policy is `usekey`.
         (SplitPolicy::Scan | SplitPolicy::Approximate, _) => {
             command(PdCommand::SplitRegion { region, policy, keys: Vec::new() })
         }

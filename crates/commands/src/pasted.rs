@@ -1,4 +1,5 @@
-//! Several lines pasted at once are several commands, and so are several statements in a line.
+//! Splits pasted text into commands: removes prompts and comments, joins continued lines, and
+//! separates SQL statements.
 
 use std::iter;
 
@@ -17,7 +18,7 @@ pub fn is_commented_command(text: &str) -> bool {
     !line.contains('\n') && crate::parse(line.trim()).is_ok()
 }
 
-/// The statements of SQL in a text; any other command is one, as it stands.
+/// Splits SQL into its statements. Any other command is returned whole.
 fn statements(text: String) -> Vec<String> {
     if !tables::is_sql(&Words::of(1, &text)) {
         return vec![text];
@@ -28,24 +29,27 @@ fn statements(text: String) -> Vec<String> {
         statements.push(statement.trim().to_owned());
         rest = more;
     }
-    statements.extend(Some(rest.trim().to_owned()).filter(|rest| !rest.is_empty()));
+    if !rest.trim().is_empty() {
+        statements.push(rest.trim().to_owned());
+    }
     statements
 }
 
 /// Splits after the first `;` that is in no quotation marks.
 fn end_of_statement(text: &str) -> Option<(&str, &str)> {
-    let mut open = None;
+    let mut open_quote = None;
     let end = text.find(|character: char| {
-        match open {
-            None if matches!(character, '\'' | '"' | '`') => open = Some(character),
-            Some(quote) if quote == character => open = None,
+        match open_quote {
+            None if matches!(character, '\'' | '"' | '`') => open_quote = Some(character),
+            Some(quote) if quote == character => open_quote = None,
             None | Some(_) => {}
         }
-        open.is_none() && character == ';'
+        open_quote.is_none() && character == ';'
     })?;
     Some(text.split_at(end + 1))
 }
 
+/// Joins the lines that belong to one command. A here-document becomes an equivalent `echo`.
 fn whole(lines: impl IntoIterator<Item: AsRef<str>>) -> impl Iterator<Item = String> {
     let mut lines = lines.into_iter();
     iter::from_fn(move || {
@@ -53,6 +57,7 @@ fn whole(lines: impl IntoIterator<Item: AsRef<str>>) -> impl Iterator<Item = Str
         while let Some(line) = lines.next() {
             let line =
                 if has_open_quote(&command) { line.as_ref().trim() } else { typed(line.as_ref()) };
+
             if let Some((file, end)) = here_document(line) {
                 let body = lines.by_ref().map(|line| line.as_ref().trim_end().to_owned());
                 let body: Vec<String> = body.take_while(|line| line.trim() != end).collect();
@@ -61,18 +66,20 @@ fn whole(lines: impl IntoIterator<Item: AsRef<str>>) -> impl Iterator<Item = Str
             if line.is_empty() {
                 continue;
             }
-            let (line, goes_on) = match line.strip_suffix('\\') {
+
+            let (line, is_continued) = match line.strip_suffix('\\') {
                 Some(line) => (line.trim_end(), true),
                 None => (line, false),
             };
             command += if command.is_empty() { "" } else { " " };
             command += line;
+
             let is_sql = tables::is_sql(&Words::of(1, &command));
             let is_ended = [";", "\\G", "\\g"].iter().any(|end| command.ends_with(end));
             // The MySQL client needs no semicolon after `USE`.
             let is_ended =
                 is_ended || command.get(..4).is_some_and(|s| s.eq_ignore_ascii_case("use "));
-            if !goes_on && !has_open_quote(&command) && (!is_sql || is_ended) {
+            if !is_continued && !has_open_quote(&command) && (!is_sql || is_ended) {
                 break;
             }
         }
@@ -87,11 +94,16 @@ fn has_open_quote(command: &str) -> bool {
 
 /// The file and the closing word of `cat > FILE <<EOF`.
 fn here_document(line: &str) -> Option<(String, String)> {
-    let after = |mark| Some(shell::word(line.strip_prefix("cat ")?.split_once(mark)?.1.trim()).0);
-    Some((after(">")?, after("<<")?))
+    let arguments = line.strip_prefix("cat ")?;
+    let word_after = |operator| {
+        let (_, rest) = arguments.split_once(operator)?;
+        let (word, _length) = shell::word(rest.trim());
+        Some(word)
+    };
+    Some((word_after(">")?, word_after("<<")?))
 }
 
-/// A line without the prompt before it. A `#` alone begins a comment, and is no prompt.
+/// Removes a shell's or SQL client's prompt. A lone `#` begins a comment, and is not a prompt.
 fn without_prompt(line: &str) -> &str {
     // `[tidb@host ~]$`, `[root@host data]#`, or the end of such a prompt.
     if let Some(end) = line.find("]$").into_iter().chain(line.find("]#")).min() {
@@ -101,6 +113,7 @@ fn without_prompt(line: &str) -> &str {
             return &line[end + 2..];
         }
     }
+
     // `mysql>`, `->`, `tidb@host:~$`: one word, and two where a client names its database.
     let words = line.strip_prefix("MySQL ").unwrap_or(line);
     let (first, rest) = words.split_once(' ').unwrap_or((words, ""));
@@ -108,7 +121,8 @@ fn without_prompt(line: &str) -> &str {
     if first.ends_with('>') || is_login {
         return rest;
     }
-    // These may stand without a space. `$PD_CTL` is a variable.
+
+    // These prompts need no space after them. But `$PD_CTL` is a variable.
     let rest = ["»", "$", "mysql>"].iter().find_map(|prompt| line.strip_prefix(prompt));
     match rest {
         Some(rest) if !line.starts_with('$') || !rest.starts_with(char::is_uppercase) => rest,

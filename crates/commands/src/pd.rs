@@ -1,5 +1,6 @@
-//! What administrators ask of PD: its processes, records of stores and schedulers. Operators are in
-//! `operators`, settings in `pd_config`, questions in `queries`, and unsafe recovery in `recovery`.
+//! Commands for PD's processes, store records and schedulers, and helpers that parse arguments with
+//! pd-ctl's errors. Operators are in `operators`, settings in `pd_config`, queries in `queries`,
+//! and unsafe recovery in `recovery`.
 //!
 //! Usages and messages are those of PD's `tools/pd-ctl/pdctl/command`.
 
@@ -9,13 +10,14 @@ use text::{Lang, text};
 use crate::curl::API;
 use crate::error::{ParseError, Problem};
 use crate::menu::{Group, Menu, Offer, ask, offer, when};
+use crate::pattern::Slot;
 use crate::pd_config::{self, line as set};
 use crate::request::{Request, command};
 use crate::syntax::{Syntax, other, pd_ctl};
 use crate::words::{List, Thousandths, Word, Words};
 use crate::{operators, pd_members, recovery, rules, schedulers, store_config};
 
-#[rustfmt::skip] // A table; broken over lines it cannot be read as one.
+#[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
     other("lose pd leader", "", "command-lose-pd-leader",
         |words| end(PdCommand::LosePdLeader, words)),
@@ -78,20 +80,20 @@ pub(crate) const OFFERS: &[Offer] = &[
     offer(&[Menu::Pd], Group::Process, "command-pd-rebuild", when::always, |_| {
         let (cluster_id, alloc_id) = (7_000_000_000_000_000_001, 100_000);
         ask(PdCommand::RebuildPd { cluster_id, alloc_id })
-    }).edit(2).dangerous(),
+    }).edit(Slot::Number).dangerous(),
 
     offer(&[Menu::Store], Group::Pd, "command-delete-store", when::up,
-        |at| ask(PdCommand::DeleteStore(at.store()?))),
+        |ctx| ask(PdCommand::DeleteStore(ctx.store()?))),
     offer(&[Menu::Store], Group::Pd, "command-cancel-delete", when::offline,
-        |at| ask(PdCommand::CancelDeleteStore(at.store()?))),
+        |ctx| ask(PdCommand::CancelDeleteStore(ctx.store()?))),
     offer(&[Menu::Store], Group::Pd, "command-destroy-store", when::not_tombstone,
-        |at| ask(PdCommand::DestroyStore(at.store()?))).dangerous(),
+        |ctx| ask(PdCommand::DestroyStore(ctx.store()?))).dangerous(),
     offer(&[Menu::Store, Menu::Pd], Group::Pd, "command-remove-tombstone", when::some_tombstone,
         |_| ask(PdCommand::RemoveTombstone)).dangerous(),
     offer(&[Menu::Store], Group::Pd, "command-evict-leader", when::up,
-        |at| ask(PdCommand::AddScheduler(Scheduler::EvictLeader(at.store()?)))),
+        |ctx| ask(PdCommand::AddScheduler(Scheduler::EvictLeader(ctx.store()?)))),
     offer(&[Menu::Store], Group::Pd, "menu-evict-leader-off", when::up,
-        |at| ask(PdCommand::RemoveScheduler(Scheduler::EvictLeader(at.store()?)))),
+        |ctx| ask(PdCommand::RemoveScheduler(Scheduler::EvictLeader(ctx.store()?)))),
     offer(&[Menu::Pd], Group::Pd, "command-balance-leader", when::always,
         |_| ask(PdCommand::AddScheduler(Scheduler::BalanceLeader))),
     offer(&[Menu::Pd], Group::Pd, "menu-balance-leader-off", when::always,
@@ -153,9 +155,9 @@ pub(crate) fn line(command: &PdCommand) -> String {
         PdCommand::SetStoreLimit { store, labels, per_minute, load } => {
             let labels: String =
                 labels.iter().map(|(key, value)| format!(" {key} {value}")).collect();
-            let whose = store.map_or("all".to_owned(), |store| store.to_string());
+            let target = store.map_or("all".to_owned(), |store| store.to_string());
             let load = load.map_or(String::new(), |load| format!(" {}", load.name()));
-            format!("pd-ctl store limit {whose}{labels} {per_minute}{load}")
+            format!("pd-ctl store limit {target}{labels} {per_minute}{load}")
         }
         PdCommand::AddScheduler(Scheduler::BalanceLeader) => {
             "pd-ctl scheduler add balance-leader-scheduler".to_owned()
@@ -198,7 +200,7 @@ const SENTENCES: &[(PdCommand, &str)] = &[
     (PdCommand::LosePdDisks, "pd-disks-lost"),
 ];
 
-/// The sentence about what happens to PD; `None` for what operators ask of it.
+/// A sentence about a fault or restart of PD's processes. `None` for all other commands.
 pub(crate) fn sentence(command: &PdCommand, lang: Lang) -> Option<String> {
     if let PdCommand::StopMembers(members) = command {
         return Some(text!(lang, "pd-members-stopped", members = List(members)));
@@ -213,7 +215,8 @@ pub(crate) fn sentence(command: &PdCommand, lang: Lang) -> Option<String> {
 const SCHEDULED: &str = "Success! The scheduler is created.";
 const RECOVERED: &str = "recover success! please restart the PD cluster";
 
-/// The store is part of the name here.
+/// Parses the name after `scheduler remove`. `evict-leader-scheduler-N` removes only store N from
+/// that scheduler.
 fn remove_scheduler(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let usage = "scheduler remove <scheduler> [flags]";
     let name = argument(words, usage)?;
@@ -227,6 +230,7 @@ fn remove_scheduler(words: &mut Words<'_>) -> Result<Request, ParseError> {
     if name.text == "evict-leader-scheduler" {
         return command(PdCommand::RemoveEvictLeader);
     }
+
     let store = name.text.strip_prefix("evict-leader-scheduler-");
     let Some(text) = store else {
         return Err(name.error(match name.text.ends_with("-scheduler") {
@@ -238,13 +242,17 @@ fn remove_scheduler(words: &mut Words<'_>) -> Result<Request, ParseError> {
     command(PdCommand::RemoveScheduler(Scheduler::EvictLeader(store)))
 }
 
-/// With `--from-old-member` it repairs what is on PD's disks; else it needs the two ids.
+/// Parses pd-recover's flags. `--from-old-member` repairs the data on PD's disks. Without it, PD is
+/// rebuilt, which needs `--cluster-id` and `--alloc-id`.
 fn pd_recover(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let what = "expect-pd-recover";
     if words.peek().is_none() {
         return Err(words.expected(what));
     }
-    let (mut from_old_member, mut cluster_id, mut alloc_id) = (false, 0, 0);
+
+    let mut from_old_member = false;
+    let mut cluster_id = 0;
+    let mut alloc_id = 0;
     while let Some(word) = words.next() {
         // Go's flags may have one dash or two.
         if word.text.trim_start_matches('-') == "from-old-member" {
@@ -261,6 +269,7 @@ fn pd_recover(words: &mut Words<'_>) -> Result<Request, ParseError> {
             _ => {}
         }
     }
+
     match (from_old_member, cluster_id, alloc_id) {
         (true, _, _) => command(PdCommand::RecoverPd),
         (false, 0, _) => Err(words.error_at_end(Problem::PdCtl("please specify safe cluster-id"))),
@@ -269,7 +278,8 @@ fn pd_recover(words: &mut Words<'_>) -> Result<Request, ParseError> {
     }
 }
 
-/// A flag and its value, such as `--endpoints=http://127.0.0.1:2379`, or in two words.
+/// Parses `word` as a flag whose value follows `=` or is the next word. Returns the name and the
+/// value.
 fn flag<'a>(word: Word<'a>, words: &mut Words<'a>) -> Result<(&'a str, Word<'a>), ParseError> {
     match word.text.split_once('=') {
         Some((flag, value)) if flag.starts_with('-') && !value.is_empty() => {
@@ -281,7 +291,7 @@ fn flag<'a>(word: Word<'a>, words: &mut Words<'a>) -> Result<(&'a str, Word<'a>)
     }
 }
 
-/// The next argument of a command of pd-ctl, which prints its usage where there is none.
+/// Consumes the next argument, or fails with the command's `usage`, as pd-ctl does.
 pub(crate) fn argument<'a>(
     words: &mut Words<'a>,
     usage: &'static str,
@@ -295,7 +305,7 @@ pub(crate) fn usage(word: Word<'_>, usage: &'static str) -> ParseError {
     word.error(Problem::Usage { message: None, usage: usage.to_owned() })
 }
 
-/// That a command of pd-ctl has no more arguments.
+/// Fails if an argument is left: with pd-ctl's error for an unknown flag, or with the usage `text`.
 pub(crate) fn no_more(words: &Words<'_>, text: &'static str) -> Result<(), ParseError> {
     match words.peek() {
         None => Ok(()),
@@ -306,7 +316,7 @@ pub(crate) fn no_more(words: &Words<'_>, text: &'static str) -> Result<(), Parse
     }
 }
 
-/// All arguments of a command that takes so many numbers. pd-ctl counts them before it reads them.
+/// Parses exactly `COUNT` numbers. Like pd-ctl, checks the number of arguments before their values.
 pub(crate) fn numbers<const COUNT: usize>(
     words: &mut Words<'_>,
     usage: &'static str,
@@ -330,30 +340,32 @@ fn store_id(words: &mut Words<'_>, usage: &'static str) -> Result<StoreId, Parse
     Ok(StoreId(store))
 }
 
-fn end(asked: PdCommand, words: &Words<'_>) -> Result<Request, ParseError> {
+fn end(pd_command: PdCommand, words: &Words<'_>) -> Result<Request, ParseError> {
     words.finish()?;
-    command(asked)
+    command(pd_command)
 }
 
 pub(crate) fn is_number(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-/// An id where pd-ctl has a message of its own for what is not one.
+/// Parses an ID, or fails with `message`, pd-ctl's own text for this argument.
 pub(crate) fn pd_number(word: Word<'_>, message: &'static str) -> Result<u64, ParseError> {
-    word.text
-        .parse()
-        .ok()
-        .filter(|_| is_number(word.text))
-        .ok_or_else(|| word.error(Problem::PdCtl(message)))
+    match word.text.parse() {
+        Ok(number) if is_number(word.text) => Ok(number),
+        Ok(_) | Err(_) => Err(word.error(Problem::PdCtl(message))),
+    }
 }
 
-/// An id where pd-ctl prints the error of Go's `strconv.ParseUint`.
+/// Parses an ID, or fails with the error of Go's `strconv.ParseUint`, which pd-ctl prints.
 pub(crate) fn go_number(word: Word<'_>) -> Result<u64, ParseError> {
-    let out_of_range = is_number(word.text);
-    word.text
-        .parse()
-        .ok()
-        .filter(|_| out_of_range)
-        .ok_or_else(|| word.error(Problem::GoNumber { word: word.text.to_owned(), out_of_range }))
+    // Rust would also accept a leading `+`.
+    let is_digits = is_number(word.text);
+    match word.text.parse() {
+        Ok(number) if is_digits => Ok(number),
+        Ok(_) | Err(_) => {
+            Err(word
+                .error(Problem::GoNumber { word: word.text.to_owned(), out_of_range: is_digits }))
+        }
+    }
 }

@@ -8,12 +8,13 @@ use sim::{Halt, PdCommand, Setting};
 
 use crate::error::{ParseError, Problem};
 use crate::menu::{Group::Pd, Menu, Offer, ask, offer, when};
+use crate::pattern::Slot;
 use crate::pd::{argument, is_number, no_more};
 use crate::request::{Request, command};
 use crate::syntax::{Syntax, pd_ctl};
 use crate::words::{Span, Thousandths, Word, Words};
 
-#[rustfmt::skip] // A table; broken over lines it cannot be read as one.
+#[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
     pd_ctl("config set max-replicas", "COUNT", "set-max-replicas", |words| {
         let count = number("ReplicationConfig.max-replicas", words)?;
@@ -101,38 +102,38 @@ pub(crate) const SYNTAX: &[Syntax] = &[
 #[rustfmt::skip]
 pub(crate) const OFFERS: &[Offer] = &[
     offer(&[Menu::Pd], Pd, "set-max-replicas", when::always,
-        |_| ask(PdCommand::SetMaxReplicas(5))).edit(4),
+        |_| ask(PdCommand::SetMaxReplicas(5))).edit(Slot::Count),
     offer(&[Menu::Pd], Pd, "set-location-labels", when::always,
-        |_| ask(PdCommand::SetLocationLabels(vec!["zone".to_owned()]))).edit(4),
+        |_| ask(PdCommand::SetLocationLabels(vec!["zone".to_owned()]))).edit(Slot::Key),
     offer(&[Menu::Pd], Pd, "set-isolation-level", when::always,
-        |_| ask(PdCommand::SetIsolationLevel("zone".to_owned()))).edit(4),
+        |_| ask(PdCommand::SetIsolationLevel("zone".to_owned()))).edit(Slot::Key),
     offer(&[Menu::Pd], Pd, "set-strictly-match-label", when::always,
-        |_| ask(PdCommand::Set(Setting::StrictlyMatchLabel(true)))).edit(4),
+        |_| ask(PdCommand::Set(Setting::StrictlyMatchLabel(true)))).edit_choice(),
     offer(&[Menu::Pd], Pd, "set-max-store-down-time", when::always,
-        |_| ask(PdCommand::Set(Setting::MaxStoreDownTime(10 * MINUTE)))).edit(4),
+        |_| ask(PdCommand::Set(Setting::MaxStoreDownTime(10 * MINUTE)))).edit(Slot::Span),
     offer(&[Menu::Pd], Pd, "set-max-merge-region-size", when::always,
-        |_| ask(PdCommand::Set(Setting::MaxMergeRegionSize(54)))).edit(4),
+        |_| ask(PdCommand::Set(Setting::MaxMergeRegionSize(54)))).edit(Slot::Mebibytes),
     offer(&[Menu::Pd], Pd, "set-max-merge-region-keys", when::always,
-        |_| ask(PdCommand::Set(Setting::MaxMergeRegionKeys(200_000)))).edit(4),
+        |_| ask(PdCommand::Set(Setting::MaxMergeRegionKeys(200_000)))).edit(Slot::Count),
     offer(&[Menu::Pd], Pd, "set-split-merge-interval", when::always,
-        |_| ask(PdCommand::Set(Setting::SplitMergeInterval(HOUR)))).edit(4),
+        |_| ask(PdCommand::Set(Setting::SplitMergeInterval(HOUR)))).edit(Slot::Span),
     offer(&[Menu::Pd], Pd, "set-merge-schedule-limit", when::always,
-        |_| ask(PdCommand::Set(Setting::MergeScheduleLimit(0)))).edit(4),
+        |_| ask(PdCommand::Set(Setting::MergeScheduleLimit(0)))).edit(Slot::Count),
     offer(&[Menu::Pd], Pd, "set-leader-schedule-limit", when::always,
-        |_| ask(PdCommand::Set(Setting::LeaderScheduleLimit(0)))).edit(4),
+        |_| ask(PdCommand::Set(Setting::LeaderScheduleLimit(0)))).edit(Slot::Count),
     offer(&[Menu::Pd], Pd, "set-region-schedule-limit", when::always,
-        |_| ask(PdCommand::Set(Setting::RegionScheduleLimit(0)))).edit(4),
+        |_| ask(PdCommand::Set(Setting::RegionScheduleLimit(0)))).edit(Slot::Count),
     offer(&[Menu::Pd], Pd, "set-replica-schedule-limit", when::always,
-        |_| ask(PdCommand::Set(Setting::ReplicaScheduleLimit(0)))).edit(4),
+        |_| ask(PdCommand::Set(Setting::ReplicaScheduleLimit(0)))).edit(Slot::Count),
     offer(&[Menu::Pd], Pd, "set-low-space-ratio", when::always,
-        |_| ask(PdCommand::Set(Setting::LowSpaceRatio(900)))).edit(4),
+        |_| ask(PdCommand::Set(Setting::LowSpaceRatio(900)))).edit(Slot::Ratio),
     offer(&[Menu::Pd], Pd, "menu-halt-scheduling", when::always,
         |_| ask(PdCommand::SetHaltScheduling(Halt::Halted))),
     offer(&[Menu::Pd], Pd, "menu-resume-scheduling", when::always,
         |_| ask(PdCommand::SetHaltScheduling(Halt::Active))),
     offer(&[Menu::Pd], Pd, "menu-dr-auto-sync", when::always,
         |_| ask(PdCommand::SetReplication(ReplicationOption::LabelKey("zone".to_owned()))))
-        .edit(6),
+        .edit(Slot::Value),
     offer(&[Menu::Pd], Pd, "menu-majority", when::always,
         |_| ask(PdCommand::SetReplication(ReplicationOption::Mode(ReplicationMode::Majority)))),
 ];
@@ -145,12 +146,12 @@ fn set(asked: PdCommand, words: &Words<'_>) -> Result<Request, ParseError> {
     command(asked)
 }
 
-/// PD's answer to a value or an option that it cannot read.
+/// PD's error for an invalid option or value.
 fn refused(word: Word<'_>, why: String) -> ParseError {
     word.error(Problem::PdAnswer(format!("Failed to set config: [400] \"{why}\"")))
 }
 
-/// A whole number. PD names the field of its configuration that it is for.
+/// Parses a whole number. `field` is the Go field that PD's error names.
 fn number(field: &str, words: &mut Words<'_>) -> Result<u64, ParseError> {
     let value = words.peek().ok_or_else(|| wrong_option(words))?;
     if !is_number(value.text) {
@@ -169,7 +170,7 @@ fn switch(words: &mut Words<'_>) -> Result<bool, ParseError> {
     })
 }
 
-/// A span of time, which needs its unit.
+/// Parses a duration in milliseconds. PD rejects a number without a unit.
 fn span(words: &mut Words<'_>) -> Result<u64, ParseError> {
     match words.peek() {
         Some(value) if is_number(value.text) => Err(refused(value, "invalid syntax".to_owned())),
@@ -178,7 +179,7 @@ fn span(words: &mut Words<'_>) -> Result<u64, ParseError> {
     }
 }
 
-/// The answer to `config set` where no option follows that is modelled.
+/// The error for `config set` with a missing, unknown or unsimulated option.
 pub(crate) fn wrong_option(words: &Words<'_>) -> ParseError {
     let Some(option) = words.peek() else {
         return words.error_at_end(Problem::Usage { message: None, usage: USAGE.to_owned() });
@@ -210,7 +211,7 @@ pub(crate) fn line(option: &str, value: impl Display) -> String {
     format!("pd-ctl config set {option} {value}")
 }
 
-/// What follows `config set replication-mode`.
+/// Parses the arguments of `config set replication-mode`: a mode, or `dr-auto-sync OPTION VALUE`.
 fn replication(words: &mut Words<'_>) -> Result<ReplicationOption, ParseError> {
     let what = "expect-replication-mode";
     let mode = words.word(what)?;

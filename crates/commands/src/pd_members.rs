@@ -5,12 +5,13 @@ use sim::{PdCommand, PdMemberId};
 
 use crate::error::{ParseError, Problem};
 use crate::menu::{Group, Menu, Offer, ask, look, offer, when};
+use crate::pattern::Slot;
 use crate::pd::{argument, go_number, no_more};
 use crate::request::{Query, Request, command};
 use crate::syntax::{Syntax, other, pd_ctl};
 use crate::words::Words;
 
-#[rustfmt::skip] // A table; broken over lines it cannot be read as one.
+#[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
     other("stop pd", "", "command-stop-pd", stop),
     other("stop pd", "MEMBER,…", "command-stop-pd-member", stop),
@@ -39,14 +40,15 @@ pub(crate) const OFFERS: &[Offer] = &[
     offer(&[Menu::Pd], Group::Process, "command-start-pd", when::always,
         |_| ask(PdCommand::StartPd)),
     offer(&[Menu::Pd], Group::Process, "command-stop-pd-member", when::always,
-        |_| ask(PdCommand::StopMembers(vec![PdMemberId(1)]))).edit(2),
+        |_| ask(PdCommand::StopMembers(vec![PdMemberId(1)]))).edit(Slot::Member),
     offer(&[Menu::Pd], Group::Process, "command-start-pd-member", when::always,
-        |_| ask(PdCommand::StartMembers(vec![PdMemberId(1)]))).edit(2),
+        |_| ask(PdCommand::StartMembers(vec![PdMemberId(1)]))).edit(Slot::Member),
     offer(&[Menu::Pd], Group::Pd, "command-delete-member", when::always,
-        |_| ask(PdCommand::DeleteMember(MemberKey::Name(PdMemberId(3))))).edit(4).dangerous(),
+        |_| ask(PdCommand::DeleteMember(MemberKey::Name(PdMemberId(3)))))
+        .edit(Slot::Member).dangerous(),
     offer(&[Menu::Pd], Group::Pd, "command-delete-member-id", when::always,
         |_| ask(PdCommand::DeleteMember(MemberKey::Id(PdMemberId(3).etcd_id()))))
-        .edit(4).dangerous(),
+        .edit(Slot::Number).dangerous(),
     offer(&[Menu::Pd], Group::Look, "command-health", when::always,
         |_| look(Query::Members(MemberQuery::Health))),
     offer(&[Menu::Pd], Group::Look, "command-member", when::always,
@@ -89,6 +91,7 @@ fn start(words: &mut Words<'_>) -> Result<Request, ParseError> {
     command(named(words)?.map_or(PdCommand::StartPd, PdCommand::StartMembers))
 }
 
+/// Parses the argument of `member delete name`, with PD's 404 for an unknown name.
 fn delete_by_name(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let usage = "member delete name <member_name> [flags]";
     let word = argument(words, usage)?;
@@ -109,7 +112,7 @@ pub(crate) fn delete_line(key: MemberKey) -> String {
     }
 }
 
-/// The members that end the line, if it names any.
+/// Parses the list of members that ends the line. `None` if there is none, which means all of PD.
 fn named(words: &mut Words<'_>) -> Result<Option<Vec<PdMemberId>>, ParseError> {
     if words.is_empty() {
         return Ok(None);

@@ -33,7 +33,7 @@ pub enum LineFilter {
 }
 
 impl LineFilter {
-    /// `None` for another program, or for flags beyond these.
+    /// Parses one program of a pipeline. `None` for an unsupported program or flag.
     fn read(program: &str) -> Option<LineFilter> {
         let words: Vec<&str> = Words::of(1, program).rest().map(|word| word.text).collect();
         let count = || match words[1..] {
@@ -80,7 +80,7 @@ impl LineFilter {
     }
 }
 
-/// A number without a sign, which has another meaning for head and tail.
+/// Parses a number of lines. Rejects `+N`, which means something else to head and tail.
 fn digits(text: &str) -> Option<usize> {
     if text.starts_with('+') { None } else { text.parse().ok() }
 }
@@ -99,7 +99,8 @@ impl fmt::Display for LineFilter {
     }
 }
 
-/// The query whose answer a shell hands on to these programs, which are separated by pipes.
+/// Attaches `programs`, the pipeline after a request's first `|`, to its query. jq is supported
+/// only before any line filter.
 pub(crate) fn piped(request: Request, programs: &str) -> Result<Request, Problem> {
     let (mut query, mut filters) = match request {
         // The command of `ssh` may have pipes of its own.
@@ -109,11 +110,15 @@ pub(crate) fn piped(request: Request, programs: &str) -> Result<Request, Problem
             return Err(Problem::NotModelled(request.to_string()));
         }
     };
+
     let mut rest = Some(programs);
     while let Some(text) = rest {
-        let split = shell::split_at(text, '|');
-        let program = split.map_or(text, |(first, _)| first).trim();
-        rest = split.map(|(_, more)| more);
+        let (program, later_programs) = match shell::split_at(text, '|') {
+            Some((first, later)) => (first.trim(), Some(later)),
+            None => (text.trim(), None),
+        };
+        rest = later_programs;
+
         if let Some(filter) = LineFilter::read(program) {
             filters.push(filter);
         } else if ["less", "more", "cat"].contains(&program) {

@@ -5,11 +5,12 @@ use sim::policy::{PlacementPolicy, PolicyOption};
 
 use crate::error::ParseError;
 use crate::menu::{Group, Menu, Offer, ask, offer, when};
+use crate::pattern::Slot;
 use crate::request::{Request, command};
 use crate::statement::Statement;
 use crate::syntax::{Syntax, sql};
 
-#[rustfmt::skip] // A table; broken over lines it cannot be read as one.
+#[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
     sql("CREATE PLACEMENT POLICY", "NAME VALUE…;", "command-create-policy"),
     sql("ALTER PLACEMENT POLICY", "NAME VALUE…;", "command-alter-policy"),
@@ -20,14 +21,17 @@ pub(crate) const SYNTAX: &[Syntax] = &[
 #[rustfmt::skip]
 pub(crate) const OFFERS: &[Offer] = &[
     offer(&[Menu::Cluster], Group::Table, "command-create-policy", when::always,
-        |_| ask(TableCommand::CreatePolicy { policy: example(), if_not_exists: false })).edit(3),
+        |_| ask(TableCommand::CreatePolicy { policy: example(), if_not_exists: false }))
+        .edit(Slot::Name),
     offer(&[Menu::Cluster], Group::Table, "command-alter-policy", when::always,
-        |_| ask(TableCommand::AlterPolicy { policy: example(), if_exists: false })).edit(3),
+        |_| ask(TableCommand::AlterPolicy { policy: example(), if_exists: false }))
+        .edit(Slot::Name),
     offer(&[Menu::Cluster], Group::Table, "command-drop-policy", when::always,
-        |_| ask(TableCommand::DropPolicy { name: example().name, if_exists: false })).edit(3),
-    offer(&[Menu::Table], Group::Replicas, "command-place-table", when::always, |at| {
-        ask(TableCommand::Place { table: at.table()?, policy: Some(example().name) })
-    }).edit(6),
+        |_| ask(TableCommand::DropPolicy { name: example().name, if_exists: false }))
+        .edit(Slot::Name),
+    offer(&[Menu::Table], Group::Replicas, "command-place-table", when::always, |ctx| {
+        ask(TableCommand::Place { table: ctx.table()?, policy: Some(example().name) })
+    }).edit(Slot::Name),
 ];
 
 fn example() -> PlacementPolicy {
@@ -35,7 +39,7 @@ fn example() -> PlacementPolicy {
     PlacementPolicy { name: "p1".to_owned(), options }
 }
 
-/// Reads a policy: its name and its options.
+/// Parses a policy's name and options. At least one option is required, and one after each comma.
 pub(crate) fn policy(statement: &mut Statement<'_>) -> Result<PlacementPolicy, ParseError> {
     let name = statement.name()?;
     let mut options = Vec::new();
@@ -58,7 +62,8 @@ pub(crate) fn policy(statement: &mut Statement<'_>) -> Result<PlacementPolicy, P
     }
 }
 
-/// What follows `ALTER TABLE t PLACEMENT POLICY`: `=p`; `DEFAULT` takes it away.
+/// Parses the policy name after `ALTER TABLE t PLACEMENT POLICY`. `DEFAULT` removes the table's
+/// policy.
 pub(crate) fn place(table: String, statement: &mut Statement<'_>) -> Result<Request, ParseError> {
     statement.keyword("=");
     let policy = Some(statement.name()?).filter(|policy| policy != "default");

@@ -1,5 +1,5 @@
-//! Questions: they look at the cluster and change nothing. Those in SQL are written and read in
-//! `tables`.
+//! [`Query`]: the requests that read the cluster and change nothing. This module parses most of
+//! pd-ctl's queries, and prints all. SQL is parsed in `tables`.
 
 use sim::clients::ReadFrom;
 use sim::command::Load;
@@ -14,6 +14,7 @@ use crate::curl::STATUS_URL;
 use crate::error::{ParseError, Problem};
 use crate::flags::plain;
 use crate::menu::{Group::Look, Menu, Offer, look, offer, when};
+use crate::pattern::Slot;
 use crate::pd::{argument, is_number, no_more, numbers, pd_number};
 use crate::request::{Request, command};
 use crate::select::Select;
@@ -22,7 +23,7 @@ use crate::tikv_ctl::{self, Place};
 use crate::words::{Word, Words, hex, number, table_name};
 use crate::{ConfigQuery, HostQuery, LineFilter, MemberQuery, help, host, jq, tables, tiup};
 
-#[rustfmt::skip] // A table; broken over lines it cannot be read as one.
+#[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
     pd_ctl("store", "[STORE] [--state=STATE,…]", "command-store", |words| ask(store(words)?)),
     pd_ctl("store limit", "[STORE|all] [KEY VALUE] [N] [add-peer|remove-peer]",
@@ -105,40 +106,40 @@ pub(crate) const SYNTAX: &[Syntax] = &[
 #[rustfmt::skip]
 pub(crate) const OFFERS: &[Offer] = &[
     offer(&[Menu::Store, Menu::Peer], Look, "menu-show-store", when::always,
-        |at| look(Query::Store(at.store()?))),
+        |ctx| look(Query::Store(ctx.store()?))),
     offer(&[Menu::Store], Look, "command-region-store", when::always,
-        |at| look(Query::RegionsOnStore(at.store()?))),
+        |ctx| look(Query::RegionsOnStore(ctx.store()?))),
     offer(&[Menu::Store], Look, "menu-metrics-store", when::running,
-        |at| look(Query::Metrics(at.store()))),
+        |ctx| look(Query::Metrics(ctx.store()))),
     offer(&[Menu::Region, Menu::Peer], Look, "menu-show-region", when::always,
-        |at| look(Query::Region(at.region()?))),
+        |ctx| look(Query::Region(ctx.region()?))),
     offer(&[Menu::Region], Look, "command-operator-check", when::operator,
-        |at| look(Query::Operator(at.region()?))),
+        |ctx| look(Query::Operator(ctx.region()?))),
     offer(&[Menu::Table], Look, "command-precheck", when::always,
-        |at| look(Query::Precheck(at.table()?))),
+        |ctx| look(Query::Precheck(ctx.table()?))),
     offer(&[Menu::Table], Look, "menu-region-of-table", when::always,
-        |at| look(Query::RegionOfKey(Key::record_prefix(at.table?.id)))),
+        |ctx| look(Query::RegionOfKey(Key::record_prefix(ctx.table?.id)))),
     offer(&[Menu::Pd], Look, "command-operator-show", when::always,
         |_| look(Query::Operators(None))),
     offer(&[Menu::Pd], Look, "command-scheduler-show", when::always, |_| look(Query::Schedulers)),
     offer(&[Menu::Pd], Look, "command-store", when::always, |_| look(Query::Stores(vec![]))),
     offer(&[Menu::Pd], Look, "menu-stores-in-state", when::always,
-        |_| look(Query::Stores(vec![StoreState::Tombstone]))).edit(2),
+        |_| look(Query::Stores(vec![StoreState::Tombstone]))).edit(Slot::State),
     offer(&[Menu::Pd], Look, "command-store-check", when::always,
-        |_| look(Query::StoresShown("disconnected".to_owned()))).edit(3),
+        |_| look(Query::StoresShown("disconnected".to_owned()))).edit_choice(),
     offer(&[Menu::Pd], Look, "command-region", when::always, |_| look(Query::Regions)),
     offer(&[Menu::Region], Look, "command-region-sibling", when::always,
-        |at| look(Query::Siblings(at.region()?))),
+        |ctx| look(Query::Siblings(ctx.region()?))),
     offer(&[Menu::Pd], Look, "command-region-scan", when::always, |_| look(Query::RegionsByKey)),
     offer(&[Menu::Pd], Look, "command-region-topsize", when::always,
-        |_| look(Query::TopRegions(Top::Size, 10))).edit(3),
+        |_| look(Query::TopRegions(Top::Size, 10))).edit(Slot::Count),
     offer(&[Menu::Pd], Look, "command-store-limit", when::always, |_| look(Query::StoreLimits)),
     offer(&[Menu::Pd], Look, "menu-miss-peer", when::always,
         |_| look(Query::RegionsWith(RegionCheck::MissPeer))),
     offer(&[Menu::Pd], Look, "menu-down-peer", when::always,
         |_| look(Query::RegionsWith(RegionCheck::DownPeer))),
     offer(&[Menu::Pd], Look, "command-region-check", when::always,
-        |_| look(Query::RegionsWith(RegionCheck::LearnerPeer))).edit(3),
+        |_| look(Query::RegionsWith(RegionCheck::LearnerPeer))).edit_choice(),
     offer(&[Menu::Pd], Look, "command-config-show", when::always, |_| look(Query::Replication)),
     offer(&[Menu::Pd], Look, "command-placement-rules", when::always,
         |_| look(Query::PlacementRules(None))),
@@ -153,7 +154,7 @@ pub(crate) const OFFERS: &[Offer] = &[
     offer(&[Menu::Cluster], Look, "command-help", when::always, |_| look(Query::Help)),
 ];
 
-/// A question to PD or TiDB. The answer is the view's to give, in the real tool's format.
+/// A read-only request. Another crate computes the answer, in the real tool's format.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Query {
     /// `pd-ctl store [--state=…]`: the stores in these states; those that are Up or Offline where
@@ -260,8 +261,8 @@ pub enum Query {
 }
 
 impl Query {
-    /// The filter for jq, and the filters of lines that follow it. Whoever shows the answer applies
-    /// them, since jq is no part of the simulation.
+    /// The jq filter, and the line filters that follow it. The caller applies them, because jq is
+    /// not part of the simulation.
     pub fn jq(&self) -> Option<(&str, &[LineFilter])> {
         if let Query::Piped(query, filters) = self {
             return query.jq().map(|(filter, _)| (filter, filters.as_slice()));
@@ -278,7 +279,7 @@ impl Query {
         self
     }
 
-    /// Whether it is PD that answers, and not TiDB or nobody.
+    /// Whether PD answers the query, and not TiDB, a host or the simulator.
     pub fn asks_pd(&self) -> bool {
         match self {
             Query::Stores(_)
@@ -324,7 +325,7 @@ impl Query {
     }
 }
 
-/// The text of a question.
+/// Prints a query as it is typed.
 pub(crate) fn line(query: &Query) -> String {
     match query {
         Query::Stores(states) if states.is_empty() => "pd-ctl store".to_owned(),
@@ -385,7 +386,7 @@ pub(crate) fn line(query: &Query) -> String {
     }
 }
 
-/// Of what a region has much.
+/// The quantity by which `region top…` ranks Regions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Top {
     /// Mebibytes.
@@ -421,22 +422,26 @@ fn top(by: Top, words: &mut Words<'_>) -> Result<Request, ParseError> {
     ask(Query::TopRegions(by, count))
 }
 
-/// `store limit`: to look, alone or with `all`; to set, with a number.
-/// pd-ctl: `storeLimitCommandFunc`.
+/// Parses the arguments of `store limit`, which sets a limit if a rate is given, and otherwise
+/// shows the limits. pd-ctl: `storeLimitCommandFunc`.
 fn store_limit(words: &mut Words<'_>) -> Result<Request, ParseError> {
-    let (whose, mut labels) = (words.next(), Vec::new());
-    while whose.is_some_and(|word| word.text == "all") && words.rest().nth(2).is_some() {
+    let target = words.next();
+
+    // `all` may be followed by pairs of a label's key and value, before the rate.
+    let mut labels = Vec::new();
+    while target.is_some_and(|word| word.text == "all") && words.rest().nth(2).is_some() {
         labels.push((plain(words.word("expect-label")?)?, plain(words.word("expect-label")?)?));
     }
-    let (Some(whose), Some(rate)) = (whose, words.next()) else {
+    let (Some(target), Some(rate)) = (target, words.next()) else {
         return ask(Query::StoreLimits);
     };
-    let per_minute = rate.text.parse().ok().filter(|rate| 0 < *rate && *rate <= MOST_PER_MINUTE);
-    let per_minute = per_minute
-        .ok_or_else(|| rate.error(Problem::PdCtl("rate should be a number that > 0.")))?;
-    let store = match whose.text {
+
+    let Ok(per_minute @ 1..=MOST_PER_MINUTE) = rate.text.parse::<u64>() else {
+        return Err(rate.error(Problem::PdCtl("rate should be a number that > 0.")));
+    };
+    let store = match target.text {
         "all" => None,
-        _ => Some(StoreId(pd_number(whose, "store_id should be a number")?)),
+        _ => Some(StoreId(pd_number(target, "store_id should be a number")?)),
     };
     let load = match words.next() {
         None => None,
@@ -456,7 +461,7 @@ fn ask(query: Query) -> Result<Request, ParseError> {
     Ok(Request::Query(query))
 }
 
-/// What follows `store`: nothing, a flag or an id.
+/// Parses the arguments of `store`: nothing, `--state` or an ID.
 fn store(words: &mut Words<'_>) -> Result<Query, ParseError> {
     let Some(word) = words.peek() else {
         return Ok(Query::Stores(Vec::new()));
@@ -532,7 +537,8 @@ fn operators(words: &mut Words<'_>) -> Result<Query, ParseError> {
     Ok(Query::Operators(Some(word.text.to_owned())))
 }
 
-/// The value of the one flag that can stand here: `--name=value` or `--name value`.
+/// Parses the flag `name`, the only one allowed here, and returns its value: `--name=value` or
+/// `--name value`.
 fn flag<'a>(words: &mut Words<'a>, name: &str, what: &'static str) -> Result<Word<'a>, ParseError> {
     let word = words.word(what)?;
     let (flag, value) = match word.text.split_once('=') {
@@ -552,27 +558,29 @@ fn flag<'a>(words: &mut Words<'a>, name: &str, what: &'static str) -> Result<Wor
     }
 }
 
-/// pd-ctl hands the id on unread; PD reads it as Go reads an int.
+/// Parses the ID of `region store`. pd-ctl passes it on unchecked, so the error is PD's, from Go's
+/// `strconv.Atoi`.
 fn store_of(word: Word<'_>) -> Result<StoreId, ParseError> {
-    let number = word.text.parse().ok().filter(|_| is_number(word.text));
-    number.map(StoreId).ok_or_else(|| {
-        let why = if is_number(word.text) { "value out of range" } else { "invalid syntax" };
-        word.error(Problem::PdAnswer(format!(
-            "Failed to get regions with the given storeID: [400] \"strconv.Atoi: parsing \
-             \\\"{}\\\": {why}\"",
-            word.text
-        )))
-    })
+    let reason = match word.text.parse() {
+        _ if !is_number(word.text) => "invalid syntax",
+        Ok(id) => return Ok(StoreId(id)),
+        Err(_) => "value out of range",
+    };
+    Err(word.error(Problem::PdAnswer(format!(
+        "Failed to get regions with the given storeID: [400] \"strconv.Atoi: parsing \
+         \\\"{}\\\": {reason}\"",
+        word.text
+    ))))
 }
 
 /// An encoded key in hexadecimal, with Go's errors.
 fn hex_key(word: Word<'_>) -> Result<Key, ParseError> {
-    let fault = |why: String| word.error(Problem::PdAnswer(format!("Error:  encoding/hex: {why}")));
-    if let Some(odd) = word.text.chars().find(|c| !c.is_ascii_hexdigit()) {
-        return Err(fault(format!("invalid byte: U+{:04X} '{odd}'", u32::from(odd))));
+    let error = |why: String| word.error(Problem::PdAnswer(format!("Error:  encoding/hex: {why}")));
+    if let Some(invalid) = word.text.chars().find(|c| !c.is_ascii_hexdigit()) {
+        return Err(error(format!("invalid byte: U+{:04X} '{invalid}'", u32::from(invalid))));
     }
     if !word.text.len().is_multiple_of(2) {
-        return Err(fault("odd length hex string".to_owned()));
+        return Err(error("odd length hex string".to_owned()));
     }
     Ok(hex(word.text).expect("an even number of digits"))
 }

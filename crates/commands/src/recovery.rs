@@ -1,7 +1,6 @@
-//! `pd-ctl unsafe remove-failed-stores`: online unsafe recovery, with pd-ctl's answers to what it
-//! does not understand.
+//! `pd-ctl unsafe remove-failed-stores`: online unsafe recovery, with pd-ctl's errors.
 //!
-//! Which of these flags a release has is not decided here: a cluster refuses those it lacks.
+//! All flags are parsed, whatever the release. A cluster refuses those that its release lacks.
 
 use sim::ids::SECOND;
 use sim::limits::MAX_SPAN_MS;
@@ -16,7 +15,7 @@ use crate::words::{List, Word, Words, number_up_to};
 
 const ACCEPTED: &str = "Success! Request has been accepted.";
 
-#[rustfmt::skip] // A table; broken over lines it cannot be read as one.
+#[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
     pd_ctl("unsafe remove-failed-stores", "STORE,… [--timeout SECONDS]", "command-recover", read)
         .replies(ACCEPTED),
@@ -35,12 +34,12 @@ pub(crate) const SYNTAX: &[Syntax] = &[
 #[rustfmt::skip]
 pub(crate) const OFFERS: &[Offer] = &[
     offer(&[Menu::Store], Group::Pd, "menu-recover-store", when::not_recovering,
-        |at| match at.cluster.failed()?.as_slice() {
-            [only] if Some(*only) == at.store() => remove(vec![*only]),
+        |ctx| match ctx.cluster.failed()?.as_slice() {
+            [only] if Some(*only) == ctx.store() => remove(vec![*only]),
             [..] => None,
         }).dangerous(),
     offer(&[Menu::Store, Menu::Pd], Group::Pd, "menu-recover-stopped", when::not_recovering,
-        |at| remove(at.cluster.failed()?)).dangerous(),
+        |ctx| remove(ctx.cluster.failed()?)).dangerous(),
     offer(&[Menu::Pd], Group::Pd, "command-recover-auto", when::none_awaited,
         |_| remove(Vec::new())).dangerous(),
     offer(&[Menu::Pd], Group::Pd, "command-recovery-abort", when::recovering,
@@ -49,9 +48,10 @@ pub(crate) const OFFERS: &[Offer] = &[
         |_| look(Query::Recovery)),
 ];
 
-/// Offers to remove these stores, or those that PD finds where there are none.
+/// A menu's request to remove these stores. With none, it uses `--auto-detect`.
 fn remove(stores: Vec<StoreId>) -> Option<Request> {
-    let (auto_detect, options) = (stores.is_empty(), RecoveryOptions::default());
+    let auto_detect = stores.is_empty();
+    let options = RecoveryOptions::default();
     ask(PdCommand::RemoveFailedStores { stores, auto_detect, timeout_s: None, options })
 }
 
@@ -64,6 +64,8 @@ fn wrong_usage(message: &'static str) -> Problem {
 /// of 600 s applies (`unsafe_command.go:removeFailedStoresCommandFunc`).
 const UNSENT_TIMEOUT_S: u64 = 300;
 
+/// Parses the flags and the list of failed stores. Exactly one of the list and `--auto-detect` is
+/// required.
 fn read(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let mut stores = None;
     let mut auto_detect = false;
@@ -93,6 +95,7 @@ fn read(words: &mut Words<'_>) -> Result<Request, ParseError> {
             _ => stores = Some((word, failed_stores(word)?)),
         }
     }
+
     match (stores, auto_detect) {
         (Some((word, _)), true) => Err(word.error(Problem::PdCtl(
             "The flag `auto-detect` is set, no need to specify failed store ids",
@@ -105,13 +108,15 @@ fn read(words: &mut Words<'_>) -> Result<Request, ParseError> {
     }
 }
 
+/// Parses `--plan-execution-timeout` in seconds. `None` for the default. `value` is the part after
+/// `=`, if any.
 fn plan_timeout(
-    at: Word<'_>,
+    flag: Word<'_>,
     value: Option<Word<'_>>,
     words: &mut Words<'_>,
 ) -> Result<Option<u64>, ParseError> {
     match seconds(value, words, "expect-plan-timeout")? {
-        0 => Err(at.error(Problem::PdCtl(
+        0 => Err(flag.error(Problem::PdCtl(
             "plan-execution-timeout must be a positive integer number of seconds no greater than \
              4611686018",
         ))),
@@ -121,6 +126,7 @@ fn plan_timeout(
     }
 }
 
+/// Parses a flag's seconds from `value`, the part after `=`, or else from the next word.
 fn seconds(
     value: Option<Word<'_>>,
     words: &mut Words<'_>,

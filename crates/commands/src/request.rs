@@ -1,4 +1,5 @@
-//! What a line asks for, and its text: `parse(&request.to_string())` is `request`.
+//! [`Request`], the parsed form of a console line, and how it is printed. Printing round-trips:
+//! `parse(&request.to_string())` is `request`.
 
 use std::fmt;
 
@@ -23,18 +24,18 @@ pub enum Request {
     Wait(Wait),
 }
 
-/// What became of a request in one world.
+/// The result of a request in one of the compared clusters.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {
     /// The command was carried out.
     Done,
-    /// The command was refused; nothing has changed in this world.
+    /// The command was refused, and the cluster is unchanged.
     Refused(Refusal),
-    /// The query changes nothing; its answer is a view of the cluster.
+    /// The request was a query, which changes nothing.
     Asked,
-    /// The wait ended here, and what it was for holds.
+    /// The wait ended at this time, and its condition holds.
     Reached(Millis),
-    /// The wait ended here, and what it was for does not hold.
+    /// The wait ended at this time, and its condition does not hold.
     NotReached(Millis),
 }
 
@@ -45,7 +46,7 @@ impl Request {
     }
 }
 
-/// What a reader of a command returns.
+/// Wraps a command as a parser's successful result.
 pub(crate) fn command(command: impl Into<Command>) -> Result<Request, ParseError> {
     Ok(Request::Command(command.into()))
 }
@@ -60,8 +61,7 @@ impl fmt::Display for Request {
     }
 }
 
-/// The text of a command. It is not beside the type because `sim` knows nothing of what people
-/// type.
+/// Prints a command as it is typed. This is not `Display`, because `sim` does not know the grammar.
 fn line(command: &Command) -> String {
     match command {
         Command::StopStores(stores) => stores::stop(stores),
@@ -95,8 +95,8 @@ fn line(command: &Command) -> String {
     }
 }
 
-/// A command that was carried out, in a sentence. Faults are described by what happens, all
-/// else by the command itself.
+/// A sentence about a command that was carried out. It describes the effect of a fault, and quotes
+/// any other command.
 pub fn sentence(command: &Command, lang: Lang) -> String {
     match command {
         Command::StopStores(stores) => text!(lang, "store-stopped", stores = List(stores)),

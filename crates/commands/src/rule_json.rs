@@ -7,7 +7,8 @@ use crate::error::{ParseError, Problem};
 use crate::json::Field;
 use crate::words::hex;
 
-/// `group` is that of the bundle in which the rule stands, or empty.
+/// Parses a placement rule. `group` applies if it has no `group_id`: the ID of the enclosing
+/// bundle, or empty.
 pub(crate) fn read_rule(field: Field<'_>, group: &str) -> Result<Rule, ParseError> {
     if !field.value.is_object() {
         return Err(field.expected("expect-json-object"));
@@ -16,15 +17,20 @@ pub(crate) fn read_rule(field: Field<'_>, group: &str) -> Result<Rule, ParseErro
         let nearest = "pd-ctl config placement-rules show".to_owned();
         return Err(field.at.error(Problem::NotModelled(nearest)));
     }
+
     let key =
         |key: Field<'_>| hex(&key.name_or_empty()?).ok_or_else(|| key.expected("expect-hex-key"));
-    let (count, role) = (field.get("count").number_or(0)?, field.get("role"));
-    let known = RuleRole::ALL.into_iter().find(|known| role.value == known.name());
-    // A rule that is being deleted needs only its name.
-    let known = known.or((count == 0).then_some(RuleRole::Voter));
-    let id = Some(field.get("group_id").name_or_empty()?).filter(|id| !id.is_empty());
+    let count = field.get("count").number_or(0)?;
+    let role = field.get("role");
+    let mut known = RuleRole::ALL.into_iter().find(|known| role.value == known.name());
+    // A count of 0 deletes the rule, which then needs no valid role.
+    if known.is_none() && count == 0 {
+        known = Some(RuleRole::Voter);
+    }
+    let group_id = field.get("group_id").name_or_empty()?;
+
     Ok(Rule {
-        group: RuleGroup::named(id.as_deref().unwrap_or(group)),
+        group: RuleGroup::named(if group_id.is_empty() { group } else { &group_id }),
         id: field.get("id").name_or_empty()?,
         index: field.get("index").number_or(0)?,
         overrides: field.get("override").is_true()?,
@@ -47,7 +53,8 @@ fn read_constraint(field: Field<'_>) -> Result<LabelConstraint, ParseError> {
     })
 }
 
-/// In a bundle, the names of the fields have a prefix.
+/// Parses a rule group. `prefix` precedes each field's name: `group_` in a bundle, and otherwise
+/// nothing.
 pub(crate) fn read_group(field: Field<'_>, prefix: &str) -> Result<RuleGroup, ParseError> {
     let [id, index, overrides] =
         ["id", "index", "override"].map(|name| field.get(&format!("{prefix}{name}")));
@@ -82,10 +89,11 @@ pub fn rule_json(rule: &Rule) -> Value {
     fields["role"] = json!(rule.role.name());
     fields["is_witness"] = json!(false);
     fields["count"] = json!(rule.count);
-    let constraint = |asked: &LabelConstraint| {
-        let mut fields = json!({"key": asked.key, "op": asked.op.name()});
-        if !asked.values.is_empty() {
-            fields["values"] = json!(asked.values);
+
+    let constraint = |constraint: &LabelConstraint| {
+        let mut fields = json!({"key": constraint.key, "op": constraint.op.name()});
+        if !constraint.values.is_empty() {
+            fields["values"] = json!(constraint.values);
         }
         fields
     };

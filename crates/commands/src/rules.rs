@@ -9,6 +9,7 @@ use crate::curl::API;
 use crate::error::{ParseError, Problem};
 use crate::flags::{Flags, plain};
 use crate::menu::{Group, Menu, Offer, ask, look, offer, when};
+use crate::pattern::Slot;
 use crate::pd::{argument, no_more, pd_number};
 use crate::request::{Query, Request, command};
 use crate::rule_json::rule_json;
@@ -16,7 +17,7 @@ use crate::syntax::{Syntax, pd_ctl};
 use crate::words::{Word, Words, number_up_to};
 use crate::{files, shell};
 
-#[rustfmt::skip] // A table; broken over lines it cannot be read as one.
+#[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
     pd_ctl("config placement-rules show", "[--group=GROUP] [--id=ID] [--region=REGION]",
         "command-placement-rules", |words| show(words).map(Request::Query)),
@@ -57,14 +58,14 @@ pub(crate) const SYNTAX: &[Syntax] = &[
 #[rustfmt::skip]
 pub(crate) const OFFERS: &[Offer] = &[
     offer(&[Menu::Pd], Group::Pd, "command-set-rule", when::always,
-        |_| ask(PdCommand::Rules(RuleChange::Set(Box::new(Rule::default_of(3)))))).edit(5),
+        |_| ask(PdCommand::Rules(RuleChange::Set(Box::new(Rule::default_of(3)))))).edit(Slot::Json),
     offer(&[Menu::Pd], Group::Pd, "command-set-rule-group", when::always,
-        |_| ask(PdCommand::Rules(RuleChange::SetGroup(RuleGroup::named("pd"))))).edit(6),
+        |_| ask(PdCommand::Rules(RuleChange::SetGroup(RuleGroup::named("pd"))))).edit(Slot::Number),
     offer(&[Menu::Pd], Group::Pd, "command-delete-bundle", when::always,
         |_| ask(PdCommand::Rules(RuleChange::DeleteBundle("tiflash".to_owned()))))
-        .edit(5).dangerous(),
-    offer(&[Menu::Table], Group::Replicas, "menu-delete-tiflash-rule", when::replica, |at| {
-        let rule = Rule::tiflash(at.table?.id, 0, None);
+        .edit(Slot::RuleGroup).dangerous(),
+    offer(&[Menu::Table], Group::Replicas, "menu-delete-tiflash-rule", when::replica, |ctx| {
+        let rule = Rule::tiflash(ctx.table?.id, 0, None);
         ask(PdCommand::Rules(RuleChange::Delete { group: rule.group.id, id: rule.id }))
     }),
     offer(&[Menu::Pd], Group::Look, "command-load-bundles", when::always,
@@ -73,6 +74,7 @@ pub(crate) const OFFERS: &[Offer] = &[
 
 const STDOUT: &str = "/dev/stdout";
 
+/// Parses the flags of `placement-rules show`, and rejects the combinations that pd-ctl rejects.
 fn show(words: &mut Words<'_>) -> Result<Query, ParseError> {
     let flags = Flags::read(words, "--group= --id= --region= --detail")?;
     flags.at_most(0)?;
@@ -99,7 +101,8 @@ fn show(words: &mut Words<'_>) -> Result<Query, ParseError> {
     }
 }
 
-/// There is no editor for a file that pd-ctl would write, so it can only print.
+/// Returns `query` if `--out`, or else its `default`, is standard output. Writing a file is not
+/// simulated, since there is no editor to change it.
 fn to_screen(
     query: ConfigQuery,
     default: &str,
@@ -119,10 +122,12 @@ fn save(reader: FileReader, flags: &Flags) -> Result<Request, ParseError> {
     files::read(reader, flags.value("--in").unwrap_or(Word { text, line: 1, column: 1 }))
 }
 
+/// Parses the arguments of `rule-group set`.
 fn set_group(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let usage = "config placement-rules rule-group set <id> <index> <override> [flags]";
-    let (id, index, word) =
-        (argument(words, usage)?, argument(words, usage)?, argument(words, usage)?);
+    let id = argument(words, usage)?;
+    let index = argument(words, usage)?;
+    let word = argument(words, usage)?;
     no_more(words, usage)?;
     let index = number_up_to(sim::limits::MAX_COUNT, index, index.text, "expect-number")?;
     let overrides =
@@ -151,7 +156,9 @@ pub(crate) fn line(change: &RuleChange) -> String {
             files::inline(FileReader::SaveRules, &Document::Rules(rules.clone()))
         }
         RuleChange::SetBundles { bundles, partial } => match (bundles.as_slice(), *partial) {
-            ([one], true) => files::inline(FileReader::SetBundle, &Document::Bundle(one.clone())),
+            ([bundle], true) => {
+                files::inline(FileReader::SetBundle, &Document::Bundle(bundle.clone()))
+            }
             (all, partial) => {
                 files::inline(FileReader::SaveBundles { partial }, &Document::Bundles(all.to_vec()))
             }

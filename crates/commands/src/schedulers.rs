@@ -8,12 +8,13 @@ use crate::config_queries::ConfigQuery;
 use crate::error::{ParseError, Problem};
 use crate::flags::Flags;
 use crate::menu::{Group, Menu, Offer, ask, look, offer, when};
+use crate::pattern::Slot;
 use crate::pd::{argument, no_more, numbers};
 use crate::request::{Query, Request, command};
 use crate::syntax::{Syntax, pd_ctl};
 use crate::words::Words;
 
-#[rustfmt::skip] // A table; broken over lines it cannot be read as one.
+#[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
     pd_ctl("scheduler show", "[--status paused]", "command-scheduler-show", |words| {
         let flags = Flags::read(words, "--status=")?;
@@ -26,7 +27,8 @@ pub(crate) const SYNTAX: &[Syntax] = &[
     }),
     pd_ctl("scheduler pause", "SCHEDULER SECONDS", "command-pause-scheduler", |words| {
         let usage = "scheduler pause <scheduler> <delay_seconds> [flags]";
-        let (kind, seconds) = (kind(words, usage)?, words.quantity("expect-number")?);
+        let kind = kind(words, usage)?;
+        let seconds = words.quantity("expect-number")?;
         no_more(words, usage)?;
         command(PdCommand::PauseScheduler { kind, seconds })
     }).replies(PAUSED),
@@ -43,8 +45,10 @@ pub(crate) const SYNTAX: &[Syntax] = &[
 
 #[rustfmt::skip]
 pub(crate) const OFFERS: &[Offer] = &[
-    offer(&[Menu::Pd], Group::Pd, "command-pause-scheduler", when::always, |_| pause(600)).edit(3),
-    offer(&[Menu::Pd], Group::Pd, "command-resume-scheduler", when::always, |_| pause(0)).edit(3),
+    offer(&[Menu::Pd], Group::Pd, "command-pause-scheduler", when::always, |_| pause(600))
+        .edit(Slot::Scheduler),
+    offer(&[Menu::Pd], Group::Pd, "command-resume-scheduler", when::always, |_| pause(0))
+        .edit(Slot::Scheduler),
     offer(&[Menu::Pd], Group::Look, "menu-evicted-stores", when::always,
         |_| look(Query::Config(ConfigQuery::EvictLeader))),
 ];
@@ -59,6 +63,8 @@ fn not_modelled() -> Problem {
     Problem::NotModelled("pd-ctl scheduler show".to_owned())
 }
 
+/// Parses a scheduler's name. An unknown name that looks real is reported as not modelled, and any
+/// other gets PD's error.
 fn kind(words: &mut Words<'_>, usage: &'static str) -> Result<SchedulerKind, ParseError> {
     let name = argument(words, usage)?;
     SchedulerKind::ALL.into_iter().find(|kind| kind.name() == name.text).ok_or_else(|| {
@@ -68,6 +74,8 @@ fn kind(words: &mut Words<'_>, usage: &'static str) -> Result<SchedulerKind, Par
     })
 }
 
+/// Parses the arguments of `scheduler config evict-leader-scheduler`. Without any, it shows the
+/// configuration.
 fn evict_config(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let usage = "scheduler config evict-leader-scheduler [command]";
     let Some(word) = words.next() else { return ConfigQuery::EvictLeader.ends(words) };

@@ -11,7 +11,7 @@ use crate::request::{Query, Request};
 use crate::statement::{Statement, is_decimal, name};
 use crate::syntax::{Syntax, sql};
 
-#[rustfmt::skip] // A table; broken over lines it cannot be read as one.
+#[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
     sql("SELECT * FROM information_schema.tiflash_replica", "[WHERE …];", "command-info-tiflash"),
     sql("SELECT * FROM information_schema.tikv_region_peers", "[WHERE …];", "command-info-peers"),
@@ -22,20 +22,20 @@ pub(crate) const SYNTAX: &[Syntax] = &[
 
 #[rustfmt::skip]
 pub(crate) const OFFERS: &[Offer] = &[
-    offer(&[Menu::Table], Group::Look, "command-info-tiflash", when::always, |at| {
-        let (_, name) = at.table?.name.split_once('.')?;
+    offer(&[Menu::Table], Group::Look, "command-info-tiflash", when::always, |ctx| {
+        let (_, name) = ctx.table?.name.split_once('.')?;
         rows(InfoTable::TiflashReplica, "TABLE_NAME", name)
     }),
     offer(&[Menu::Table], Group::Look, "command-info-regions", when::always,
-        |at| rows(InfoTable::TikvRegionStatus, "TABLE_ID", at.table?.id)),
+        |ctx| rows(InfoTable::TikvRegionStatus, "TABLE_ID", ctx.table?.id)),
     offer(&[Menu::Store], Group::Look, "command-info-stores", when::always,
-        |at| rows(InfoTable::TikvStoreStatus, "STORE_ID", at.store()?)),
+        |ctx| rows(InfoTable::TikvStoreStatus, "STORE_ID", ctx.store()?)),
     offer(&[Menu::Store], Group::Look, "command-info-peers", when::always,
-        |at| rows(InfoTable::TikvRegionPeers, "STORE_ID", at.store()?)),
+        |ctx| rows(InfoTable::TikvRegionPeers, "STORE_ID", ctx.store()?)),
     offer(&[Menu::Region], Group::Look, "command-info-peers", when::always,
-        |at| rows(InfoTable::TikvRegionPeers, "REGION_ID", at.region()?)),
+        |ctx| rows(InfoTable::TikvRegionPeers, "REGION_ID", ctx.region()?)),
     offer(&[Menu::Region], Group::Look, "command-info-regions", when::always,
-        |at| rows(InfoTable::TikvRegionStatus, "REGION_ID", at.region()?)),
+        |ctx| rows(InfoTable::TikvRegionStatus, "REGION_ID", ctx.region()?)),
     offer(&[Menu::Cluster], Group::Look, "command-info-tiflash", when::always,
         |_| look(Query::Select(Select::all(InfoTable::TiflashReplica)))),
     offer(&[Menu::Cluster], Group::Look, "command-info-stores", when::always,
@@ -52,7 +52,7 @@ fn rows(table: InfoTable, column: &str, value: impl ToString) -> Option<Request>
     look(Query::Select(Select::all(table).with(column, Comparison::Equal, value.to_string())))
 }
 
-/// What is selected of one table. Columns are named by their position.
+/// A `SELECT` on one table of `information_schema`. Columns are identified by their index.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Select {
     pub table: InfoTable,
@@ -67,7 +67,7 @@ pub struct Select {
     /// `ORDER BY`: a column, and whether the largest comes first.
     pub order: Option<(usize, bool)>,
     pub limit: Option<u64>,
-    /// `\\G`: a line a column.
+    /// `\G`: print each column on its own line.
     pub vertical: bool,
 }
 
@@ -128,7 +128,8 @@ impl Select {
     }
 
     fn name(&self, column: usize) -> &'static str {
-        self.table.columns()[column].0
+        let (name, _is_numeric) = self.table.columns()[column];
+        name
     }
 
     fn names(&self, columns: &[usize]) -> String {
@@ -138,7 +139,8 @@ impl Select {
 
     /// A value as it is written beside this column.
     fn literal(&self, column: usize, value: &str) -> String {
-        let quote = if self.table.columns()[column].1 && is_decimal(value) { "" } else { "'" };
+        let (_, is_numeric) = self.table.columns()[column];
+        let quote = if is_numeric && is_decimal(value) { "" } else { "'" };
         format!("{quote}{value}{quote}")
     }
 }
@@ -153,6 +155,7 @@ impl fmt::Display for Select {
             (false, false) => self.names(&self.columns),
         };
         write!(f, "SELECT {distinct}{items} FROM information_schema.{}", self.table.name())?;
+
         for (index, (column, comparison, value)) in self.conditions.iter().enumerate() {
             let word = if index == 0 { "WHERE" } else { "AND" };
             let value = match comparison {
@@ -171,6 +174,7 @@ impl fmt::Display for Select {
             };
             write!(f, " {word} {} {} {value}", self.name(*column), comparison.sign())?;
         }
+
         if self.count && !self.columns.is_empty() {
             write!(f, " GROUP BY {}", self.names(&self.columns))?;
         }
@@ -197,7 +201,7 @@ pub(crate) fn table_of(statement: &Statement<'_>) -> Option<InfoTable> {
     InfoTable::ALL.into_iter().find(|table| table.name() == bare)
 }
 
-/// Reads what follows `SELECT`.
+/// Parses the rest of a statement after `SELECT`. The caller has already found its `table`.
 pub(crate) fn read(statement: &mut Statement<'_>, table: InfoTable) -> Result<Select, ParseError> {
     let mut select = Select::all(table);
     select.distinct = statement.keyword("distinct");
@@ -206,12 +210,15 @@ pub(crate) fn read(statement: &mut Statement<'_>, table: InfoTable) -> Result<Se
     }
     statement.demand("from")?;
     statement.token()?;
+
     if statement.keyword("where") {
         condition(statement, &mut select)?;
         while statement.keyword("and") {
             condition(statement, &mut select)?;
         }
     }
+
+    // `GROUP BY` is supported only with `COUNT(*)`, and must list exactly the selected columns.
     if statement.keyword("group") {
         statement.demand("by")?;
         let mut grouped = vec![column(statement, table)?];
@@ -226,6 +233,7 @@ pub(crate) fn read(statement: &mut Statement<'_>, table: InfoTable) -> Result<Se
             return Err(statement.last_read().expected("expect-group-columns"));
         }
     }
+
     if statement.keyword("order") {
         statement.demand("by")?;
         let by = column(statement, table)?;
@@ -242,7 +250,7 @@ pub(crate) fn read(statement: &mut Statement<'_>, table: InfoTable) -> Result<Se
     Ok(select)
 }
 
-/// Columns, and `COUNT(*)` at the end.
+/// Parses the selected columns into `select`. `COUNT(*)` may only come last.
 fn items(statement: &mut Statement<'_>, select: &mut Select) -> Result<(), ParseError> {
     loop {
         if statement.keyword("count") {
@@ -259,6 +267,7 @@ fn items(statement: &mut Statement<'_>, select: &mut Select) -> Result<(), Parse
     }
 }
 
+/// Parses a column's name, and returns its index. A function call is a syntax error.
 fn column(statement: &mut Statement<'_>, table: InfoTable) -> Result<usize, ParseError> {
     let token = statement.token()?;
     let named = name(token.text).ok_or_else(|| statement.syntax_error_at(token))?;
@@ -269,7 +278,8 @@ fn column(statement: &mut Statement<'_>, table: InfoTable) -> Result<usize, Pars
     })
 }
 
-/// `column = value`, or another comparison.
+/// Parses `column = value` or another comparison, and adds it to `select`. The values of `IN` are
+/// joined with commas.
 fn condition(statement: &mut Statement<'_>, select: &mut Select) -> Result<(), ParseError> {
     let column = column(statement, select.table)?;
     let comparison = comparison(statement)?;
@@ -289,6 +299,7 @@ fn condition(statement: &mut Statement<'_>, select: &mut Select) -> Result<(), P
     Ok(())
 }
 
+/// Parses a comparison operator. Those with two characters are two tokens.
 fn comparison(statement: &mut Statement<'_>) -> Result<Comparison, ParseError> {
     let token = statement.token()?;
     let is_equal = |statement: &mut Statement<'_>| statement.keyword("=");

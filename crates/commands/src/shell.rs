@@ -1,17 +1,18 @@
 //! What a shell does with a line before a command sees it: quotation marks, pipes and comments.
 
-/// The first word of a text without its quotation marks, and how long it is with them. A pipe ends
-/// it, too.
+/// The first word of `text` without its quoting, and its length in bytes with the quoting. An
+/// unquoted space or pipe ends it.
 pub(crate) fn word(text: &str) -> (String, usize) {
     let mut word = String::new();
-    let mut open = None;
+    let mut open_quote = None;
     let mut characters = text.char_indices();
-    while let Some((at, character)) = characters.next() {
-        match (open, character) {
-            (None, '\'' | '"') => open = Some(character),
-            (Some(quote), _) if quote == character => open = None,
-            (None, _) if character.is_whitespace() || character == '|' => return (word, at),
-            (Some('"'), '\\') if !text[at + 1..].starts_with(['"', '\\', '$', '`']) => {
+    while let Some((offset, character)) = characters.next() {
+        match (open_quote, character) {
+            (None, '\'' | '"') => open_quote = Some(character),
+            (Some(quote), _) if quote == character => open_quote = None,
+            (None, _) if character.is_whitespace() || character == '|' => return (word, offset),
+            // Within double quotes, a backslash escapes only these characters.
+            (Some('"'), '\\') if !text[offset + 1..].starts_with(['"', '\\', '$', '`']) => {
                 word.push('\\')
             }
             (None | Some('"'), '\\') => word.extend(characters.next().map(|(_, next)| next)),
@@ -21,7 +22,7 @@ pub(crate) fn word(text: &str) -> (String, usize) {
     (word, text.len())
 }
 
-/// A text as a shell takes it for one word.
+/// Quotes a text, so that a shell reads it as one word.
 pub(crate) fn quoted(text: &str) -> String {
     if !text.contains('\'') {
         return format!("'{text}'");
@@ -29,7 +30,7 @@ pub(crate) fn quoted(text: &str) -> String {
     format!("\"{}\"", text.replace('\\', "\\\\").replace('"', "\\\""))
 }
 
-/// The same, with quotation marks only where they are needed.
+/// Quotes a text only if it is empty or has special characters.
 pub(crate) fn argument(text: &str) -> String {
     let is_plain = text.chars().all(|c| c.is_alphanumeric() || "-_.,:/".contains(c));
     if is_plain && !text.is_empty() { text.to_owned() } else { quoted(text) }
@@ -43,12 +44,13 @@ pub(crate) fn is_open(line: &str) -> bool {
 /// Splits a line at the first `mark` that begins a word, and is not in quotation marks. A pipe does
 /// so wherever it stands.
 pub(crate) fn split_at(line: &str, mark: char) -> Option<(&str, &str)> {
-    let mut at = 0;
-    while let Some(next) = line[at..].chars().next() {
+    let mut offset = 0;
+    while let Some(next) = line[offset..].chars().next() {
         if next == mark {
-            return Some((&line[..at], &line[at + mark.len_utf8()..]));
+            return Some((&line[..offset], &line[offset + mark.len_utf8()..]));
         }
-        at += word(&line[at..]).1.max(next.len_utf8());
+        let (_, word_length) = word(&line[offset..]);
+        offset += word_length.max(next.len_utf8());
     }
     None
 }

@@ -4,17 +4,19 @@ use crate::error::{ParseError, Problem};
 use crate::pd::is_number;
 use crate::words::{Word, Words, is_name, number};
 
-/// What is a token of its own wherever it stands.
+/// The characters that are tokens of their own, even without spaces around them.
 const MARKS: [char; 10] = [';', '=', '(', ')', '[', ']', ',', '<', '>', '!'];
 
 /// The tokens of a statement: words, and marks.
 pub(crate) struct Statement<'a> {
     tokens: Vec<Word<'a>>,
     next: usize,
+    /// Fails if anything but `\G` or `;` is left.
     end: ParseError,
 }
 
 impl<'a> Statement<'a> {
+    /// Splits the words of a line further at punctuation.
     pub(crate) fn of(words: &Words<'a>) -> Statement<'a> {
         let mut tokens = Vec::new();
         let mut rest = words.clone();
@@ -23,6 +25,7 @@ impl<'a> Statement<'a> {
             for part in word.text.split_inclusive(MARKS) {
                 let name = part.trim_end_matches(MARKS);
                 let (name, mark) = part.split_at(name.len());
+                // `\G` needs no space before it either.
                 let (name, vertical) = name.split_at(name.find('\\').unwrap_or(name.len()));
                 for text in [name, vertical, mark] {
                     if !text.is_empty() {
@@ -32,18 +35,22 @@ impl<'a> Statement<'a> {
                 }
             }
         }
+
+        // The error for a statement that ends too early.
         let mut end = words.error_at_end(Problem::Empty);
         let column = end.column - 1;
         end.problem = Problem::SqlSyntax { column, near: String::new() };
         Statement { tokens, next: 0, end }
     }
 
-    /// Reads the next token if it is this keyword.
+    /// Consumes the next token if it is this keyword, and returns whether it was.
     pub(crate) fn keyword(&mut self, keyword: &str) -> bool {
-        let is_it =
-            self.tokens.get(self.next).is_some_and(|t| t.text.eq_ignore_ascii_case(keyword));
-        self.next += usize::from(is_it);
-        is_it
+        let is_next = self
+            .tokens
+            .get(self.next)
+            .is_some_and(|token| token.text.eq_ignore_ascii_case(keyword));
+        self.next += usize::from(is_next);
+        is_next
     }
 
     pub(crate) fn demand(&mut self, keyword: &str) -> Result<(), ParseError> {
@@ -57,7 +64,7 @@ impl<'a> Statement<'a> {
         Ok(token)
     }
 
-    /// The error that a token which was read last does not belong there.
+    /// The syntax error for `token`, which has already been consumed.
     pub(crate) fn syntax_error_at(&self, token: Word<'a>) -> ParseError {
         let tokens = self.tokens.clone();
         let next = tokens.iter().position(|other| other.column == token.column).unwrap_or_default();
@@ -73,7 +80,8 @@ impl<'a> Statement<'a> {
         Ok(count)
     }
 
-    /// Reads these keywords if the first of them comes next: then the others have to follow.
+    /// Consumes a phrase such as `IF NOT EXISTS`, and returns whether it was there. Fails if only
+    /// its beginning is.
     pub(crate) fn keywords(&mut self, keywords: &[&str]) -> Result<bool, ParseError> {
         let is_begun = self.keyword(keywords[0]);
         if is_begun {
@@ -103,7 +111,7 @@ impl<'a> Statement<'a> {
         Ok(table)
     }
 
-    /// The rest of a list of columns up to its closing bracket.
+    /// Skips a list of column definitions, whose `(` has been consumed, up to its matching `)`.
     pub(crate) fn skip_columns(&mut self) -> Result<(), ParseError> {
         let mut open = 1;
         while 0 < open {
@@ -120,8 +128,8 @@ impl<'a> Statement<'a> {
         Ok(())
     }
 
-    /// `(7)` or `(-7)`: the handle of a row, one number in each table here. `which` is TiDB's word
-    /// for it.
+    /// Parses a split point, `(7)` or `(-7)`. A row's handle is one integer in all simulated
+    /// tables. `which` names the point in TiDB's error.
     pub(crate) fn row(&mut self, which: &'static str) -> Result<i64, ParseError> {
         self.demand("(")?;
         let token = self.token()?;
@@ -142,7 +150,7 @@ impl<'a> Statement<'a> {
         Ok(row)
     }
 
-    /// Reads the `\G` that ends a statement whose answer is to have a line a column.
+    /// Consumes `\G`, which asks for vertical output, and returns whether it was there.
     pub(crate) fn vertical(&mut self) -> bool {
         self.keyword("\\G")
     }
@@ -154,7 +162,7 @@ impl<'a> Statement<'a> {
         if self.next < self.tokens.len() { Err(self.syntax_error()) } else { Ok(()) }
     }
 
-    /// The name after `FROM`, which may be yet to come, in lower case.
+    /// The token after `FROM` and the table's name in lower case. Consumes nothing.
     pub(crate) fn source(&self) -> Option<(Word<'a>, String)> {
         let from = self.tokens.iter().position(|token| token.text.eq_ignore_ascii_case("from"))?;
         let token = self.tokens.get(from + 1).copied()?;
@@ -175,13 +183,15 @@ impl<'a> Statement<'a> {
         }
     }
 
-    /// A text in quotation marks, which may have marks and spaces in it.
+    /// Parses a string in quotation marks, which may contain punctuation and spaces.
     pub(crate) fn text(&mut self) -> Result<String, ParseError> {
         let first = self.token()?;
         let quote = first.text.chars().next().filter(|quote| ['"', '\''].contains(quote));
         let quote = quote.ok_or_else(|| self.syntax_error_at(first))?;
-        let (mut text, mut column) = (String::new(), first.column);
+        let mut text = String::new();
+        let mut column = first.column;
         let mut token = first;
+        // Join the tokens up to the closing quote, and restore the spaces from their columns.
         loop {
             text.extend(std::iter::repeat_n(' ', token.column - column));
             text.push_str(token.text);
@@ -197,7 +207,8 @@ impl<'a> Statement<'a> {
         self.tokens[self.next - 1]
     }
 
-    /// TiDB's: everything from the token that does not belong here, and the column after it.
+    /// TiDB's ERROR 1064 for the next token. It quotes the statement from that token on, and gives
+    /// the column at which the token ends.
     pub(crate) fn syntax_error(&self) -> ParseError {
         let Some(token) = self.tokens.get(self.next) else {
             return self.end.clone();

@@ -1,4 +1,4 @@
-//! Whether what a script waits for holds in a cluster. Asking changes nothing.
+//! Evaluates the conditions of `wait until` against a cluster, without changing it.
 
 use sim::clients::{ReadFrom, RequestKind};
 use sim::event::RecoveryStage;
@@ -27,8 +27,8 @@ impl ConditionStatus {
     }
 }
 
-/// Whether what `wait` waits for holds in `cluster` now. A plain span is over when its time is,
-/// which the caller knows.
+/// Whether the condition of `wait` holds now. A wait for a duration always holds, because the
+/// caller keeps track of the time.
 pub fn status(wait: &Wait, cluster: &Cluster) -> ConditionStatus {
     match wait {
         Wait::For(_) => ConditionStatus::Holds,
@@ -60,9 +60,9 @@ fn judge(condition: &Condition, cluster: &Cluster) -> ConditionStatus {
         Condition::SplitBrain => ConditionStatus::of(cluster.split_brain().next().is_some()),
         Condition::TiupFinished if cluster.tiup().has_failed() => ConditionStatus::Never,
         Condition::TiupFinished => ConditionStatus::of(!cluster.tiup().is_busy()),
-        Condition::Within(measure, bound) => {
-            ConditionStatus::of(measured(measure, cluster).is_some_and(|at| bound.contains(at)))
-        }
+        Condition::Within(measure, bound) => ConditionStatus::of(
+            measured(measure, cluster).is_some_and(|value| bound.contains(value)),
+        ),
         Condition::Healthy(table) => match cluster.health(table) {
             Some(faults) => ConditionStatus::of(faults.is_empty()),
             None => ConditionStatus::Never,
@@ -99,8 +99,9 @@ pub fn holds(condition: &Condition, cluster: &Cluster) -> bool {
 pub fn measured(measure: &Measure, cluster: &Cluster) -> Option<u64> {
     Some(match measure {
         Measure::Leaders(store) => {
-            let leads =
-                |id: &RegionId| cluster.leader_of(*id).is_some_and(|at| at.store() == *store);
+            let leads = |id: &RegionId| {
+                cluster.leader_of(*id).is_some_and(|leader| leader.store() == *store)
+            };
             cluster.store(*store)?.peers().map(|peer| peer.region_id()).filter(leads).count() as u64
         }
         Measure::Regions(store) => {
@@ -142,7 +143,8 @@ pub fn measured(measure: &Measure, cluster: &Cluster) -> Option<u64> {
     })
 }
 
-/// The fewest different values of `key` among the running voters of a Region of the table.
+/// For each Region of the table, counts the distinct values of `key` (such as the zone) among the
+/// stores of its running voters. Returns the smallest count, or `None` if the table does not exist.
 fn fewest<K: Ord>(
     cluster: &Cluster,
     table: &str,
@@ -155,33 +157,40 @@ fn fewest<K: Ord>(
         let voters = region.peers.iter().filter(|peer| peer.role != PeerRole::Learner);
         let stores = voters.filter_map(|voter| {
             let store = cluster.store(voter.store).filter(|store| store.is_running())?;
-            store.peer(region.id).filter(|peer| peer.id() == voter.id).and(Some(store))
+            // The store must hold this very peer, and not an earlier or later one of the Region.
+            let peer = store.peer(region.id)?;
+            (peer.id() == voter.id).then_some(store)
         });
         stores.filter_map(&key).collect::<SortedSet<K>>().len() as u64
     });
     Some(counts.min().unwrap_or(0))
 }
 
-/// A running peer is not dead just because PD has lost its records, and the members of a Region
-/// count even if none of them runs.
+/// Counts the peers that will never answer. A peer that still exists on its store does not count
+/// just because PD has lost the store's record. All peers of a Region count if none of them runs.
 fn dead_peers(cluster: &Cluster) -> usize {
     let mut dead = cluster.dead_peers();
     dead.retain(|(region, peer, reason)| {
-        let here = cluster.store(peer.store).and_then(|store| store.peer(*region));
+        let stored_peer = cluster.store(peer.store).and_then(|store| store.peer(*region));
         *reason != DeadReason::StoreErased
-            || here.is_none_or(|here| here.id() != peer.id)
+            || stored_peer.is_none_or(|stored_peer| stored_peer.id() != peer.id)
             || cluster.given_up().any(|store| store == peer.store)
     });
     let stopped = cluster.leaderless().filter(|region| cluster.newest_region(region.id).is_none());
     dead.len() + stopped.map(|region| region.peers.len()).sum::<usize>()
 }
 
+/// Holds if TiKV serves all rows of the table, and none of its Regions refuses writes for lack of
+/// disk space.
 fn writable(cluster: &Cluster, name: &str) -> ConditionStatus {
     let Some(table) = cluster.tidb().table(name) else { return ConditionStatus::Never };
-    let (start, end) = (Key::record_prefix(table.id), Key::table_prefix(TableId(table.id.0 + 1)));
+    let start = Key::record_prefix(table.id);
+    let end = Key::table_prefix(TableId(table.id.0 + 1));
     let mut regions = cluster.pd().regions_in(&start, &end);
     let is_served = matches!(cluster.count_rows(name, ReadFrom::TiKv), Some(Ok(_)));
-    ConditionStatus::of(is_served && !regions.any(|at| cluster.refuses_writes_for_space(at.id())))
+    ConditionStatus::of(
+        is_served && !regions.any(|region| cluster.refuses_writes_for_space(region.id())),
+    )
 }
 
 fn recovery_failed(stage: RecoveryStage) -> ConditionStatus {
@@ -192,6 +201,7 @@ fn recovery_failed(stage: RecoveryStage) -> ConditionStatus {
     }
 }
 
+/// Whether unsafe recovery has finished. One that has failed or was not started never will.
 fn recovery_finished(stage: RecoveryStage) -> ConditionStatus {
     match stage {
         RecoveryStage::Finished => ConditionStatus::Holds,
@@ -213,8 +223,8 @@ fn available(cluster: &Cluster, table: &str) -> ConditionStatus {
     }
 }
 
-/// As the leaders have it, not PD: after a recovery PD's cache is empty, and would say so of every
-/// table. A region without a leader may still have learners.
+/// Holds if no Region of the table has a learner. Asks the leaders and not PD, whose cache is empty
+/// after a recovery. A Region without a leader may still have learners.
 fn no_learners(cluster: &Cluster, table: &str) -> ConditionStatus {
     let Some(table) = cluster.tidb().table(table).map(|table| table.id) else {
         return ConditionStatus::Never;
@@ -223,6 +233,8 @@ fn no_learners(cluster: &Cluster, table: &str) -> ConditionStatus {
     ConditionStatus::of(none_has && !cluster.leaderless().any(|region| has_rows(&region, table)))
 }
 
+/// Whether the Region has a leader, and either holds no rows of the table or has no peer that is or
+/// is becoming a learner.
 fn has_no_learner(cluster: &Cluster, id: RegionId, table: TableId) -> bool {
     use sim::region::PeerRole::{DemotingVoter, IncomingVoter, Learner, Voter};
     let Some(leader) = cluster.leader_of(id) else {
@@ -242,17 +254,17 @@ pub fn has_rows(region: &Region, table: TableId) -> bool {
         || (Key::record_prefix(table) <= region.start && region.start.table() == Some(table))
 }
 
-/// A store that PD has no record of cannot come to be disconnected or down.
+/// Holds if `predicate` is true of PD's record of each store. Never holds if a store has no record.
 fn all_records(
     cluster: &Cluster,
     stores: &[StoreId],
-    is_so: fn(&StoreRecord, Millis) -> bool,
+    predicate: fn(&StoreRecord, Millis) -> bool,
 ) -> ConditionStatus {
     let now = cluster.now();
     let records: Option<Vec<_>> =
         stores.iter().map(|store| cluster.pd().stores().get(store)).collect();
     match records {
-        Some(records) => ConditionStatus::of(records.iter().all(|record| is_so(record, now))),
+        Some(records) => ConditionStatus::of(records.iter().all(|record| predicate(record, now))),
         None => ConditionStatus::Never,
     }
 }

@@ -6,12 +6,13 @@ use sim::{PdCommand, StoreId};
 use crate::error::{ParseError, Problem};
 use crate::flags::{Argument, Flags, plain};
 use crate::menu::{Group::Pd, Menu, Offer, ask, offer, when};
+use crate::pattern::Slot;
 use crate::pd::{argument, no_more, pd_number};
 use crate::request::{Request, command};
 use crate::syntax::{Syntax, pd_ctl};
 use crate::words::{Thousandths, Word, Words};
 
-#[rustfmt::skip] // A table; broken over lines it cannot be read as one.
+#[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
     pd_ctl("store label", "STORE KEY=VALUE… [--rewrite|--delete]", "command-store-label", label)
         .replies("Success! The store's label is updated."),
@@ -27,19 +28,20 @@ pub(crate) const SYNTAX: &[Syntax] = &[
 
 #[rustfmt::skip]
 pub(crate) const OFFERS: &[Offer] = &[
-    offer(&[Menu::Store], Pd, "command-store-label", when::known, |at| {
+    offer(&[Menu::Store], Pd, "command-store-label", when::known, |ctx| {
         let change = LabelChange::Merge(vec![("zone".to_owned(), "z1".to_owned())]);
-        ask(PdCommand::SetStoreLabels { store: at.store()?, change })
-    }).edit(4),
+        ask(PdCommand::SetStoreLabels { store: ctx.store()?, change })
+    }).edit(Slot::Key),
     offer(&[Menu::Store], Pd, "command-store-weight", when::known,
-        |at| ask(PdCommand::SetStoreWeight { store: at.store()?, leader: 2_000, region: 1_000 }))
-        .edit(4),
+        |ctx| ask(PdCommand::SetStoreWeight { store: ctx.store()?, leader: 2_000, region: 1_000 }))
+        .edit(Slot::Number),
 ];
 
 fn store(word: Word<'_>) -> Result<StoreId, ParseError> {
     pd_number(word, "store_id should be a number").map(StoreId)
 }
 
+/// Parses the arguments of `store label`, which merges labels, replaces them all, or deletes one.
 fn label(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let flags = Flags::read(words, "--rewrite|-r|--force|-f --delete|-d")?;
     let arguments: Vec<Word<'_>> = flags.positional.iter().map(Argument::word).collect();
@@ -62,20 +64,25 @@ fn usage(words: &Words<'_>) -> ParseError {
     words.error_at_end(Problem::Usage { message: None, usage })
 }
 
-/// `zone=z1 host=h1`, or the older `zone z1 host h1`.
+/// Parses `zone=z1 host=h1`, or the older `zone z1 host h1`.
 fn pairs(words: &[Word<'_>]) -> Result<Vec<(String, String)>, ParseError> {
-    let (size, wrong) = match words.first().is_some_and(|word| word.text.contains('=')) {
-        true => (1, "Failed: invalid arguments, expect <key>=<value>"),
-        false => (2, "Failed: invalid arguments, expect <key> <value> [key value]..."),
+    let has_equals_signs = words.first().is_some_and(|word| word.text.contains('='));
+    let (words_per_label, error) = if has_equals_signs {
+        (1, "Failed: invalid arguments, expect <key>=<value>")
+    } else {
+        (2, "Failed: invalid arguments, expect <key> <value> [key value]...")
     };
-    let read = |pair: &[Word<'_>]| {
-        let at = pair[0];
-        let texts = pair.get(1).map(|value| (at.text, value.text)).or(at.text.split_once('='));
-        let (key, value) = texts.ok_or_else(|| at.error(Problem::PdCtl(wrong)))?;
-        let name = |text| plain(Word { text, ..at });
+
+    let parse_label = |label: &[Word<'_>]| {
+        let first = label[0];
+        let (key, value) = match label.get(1) {
+            Some(second) => (first.text, second.text),
+            None => first.text.split_once('=').ok_or_else(|| first.error(Problem::PdCtl(error)))?,
+        };
+        let name = |text| plain(Word { text, ..first });
         Ok((name(key)?, if value.is_empty() { String::new() } else { name(value)? }))
     };
-    words.chunks(size).map(read).collect()
+    words.chunks(words_per_label).map(parse_label).collect()
 }
 
 /// The text of `store label`. Every release knows `--rewrite` by its older name.

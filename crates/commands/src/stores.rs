@@ -10,12 +10,13 @@ use text::{Lang, text};
 
 use crate::error::ParseError;
 use crate::menu::{Group::Process, Menu, MenuContext, Offer, ask, offer, when};
+use crate::pattern::Slot;
 use crate::request::{Request, command};
 use crate::syntax::{Syntax, other};
 use crate::words::{List, Size, Span, Words, number_up_to};
 use crate::{host, tikv_ctl};
 
-#[rustfmt::skip] // A table; broken over lines it cannot be read as one.
+#[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
     other("stop store", "STORE,…", "command-stop-store",
         |words| command(Command::StopStores(stores(words)?))),
@@ -71,59 +72,62 @@ pub(crate) const SYNTAX: &[Syntax] = &[
 #[rustfmt::skip]
 pub(crate) const OFFERS: &[Offer] = &[
     offer(&[Menu::Store], Process, "command-stop-store", when::running,
-        |at| ask(Command::StopStores(vec![at.store()?]))),
+        |ctx| ask(Command::StopStores(vec![ctx.store()?]))),
     offer(&[Menu::Store], Process, "command-start-store", when::stopped,
-        |at| ask(Command::StartStores(vec![at.store()?]))),
+        |ctx| ask(Command::StartStores(vec![ctx.store()?]))),
     offer(&[Menu::Store], Process, "command-restart-store", when::running,
-        |at| ask(Command::Machine(MachineCommand::Restart(vec![at.store()?])))),
+        |ctx| ask(Command::Machine(MachineCommand::Restart(vec![ctx.store()?])))),
     offer(&[Menu::Cluster], Process, "menu-start-all", when::some_stopped,
-        |at| ask(Command::StartStores(at.cluster.stopped()?))),
+        |ctx| ask(Command::StartStores(ctx.cluster.stopped()?))),
     offer(&[Menu::Store], Process, "command-pause-store", when::running,
-        |at| ask(Command::Machine(MachineCommand::Pause(vec![at.store()?])))),
+        |ctx| ask(Command::Machine(MachineCommand::Pause(vec![ctx.store()?])))),
     offer(&[Menu::Store], Process, "command-resume-store", when::running,
-        |at| ask(Command::Machine(MachineCommand::Resume(vec![at.store()?])))),
+        |ctx| ask(Command::Machine(MachineCommand::Resume(vec![ctx.store()?])))),
     offer(&[Menu::Store], Process, "command-pause-apply", when::running,
-        |at| ask(Command::Machine(MachineCommand::PauseApply(at.store()?)))),
+        |ctx| ask(Command::Machine(MachineCommand::PauseApply(ctx.store()?)))),
     offer(&[Menu::Store], Process, "command-resume-apply", when::running,
-        |at| ask(Command::Machine(MachineCommand::ResumeApply(at.store()?)))),
+        |ctx| ask(Command::Machine(MachineCommand::ResumeApply(ctx.store()?)))),
     offer(&[Menu::Store], Process, "command-slow-disk", when::running,
-        |at| ask(Command::Machine(MachineCommand::SlowDisk { store: at.store()?, by_ms: 200 })))
-        .edit(5),
+        |ctx| ask(Command::Machine(MachineCommand::SlowDisk { store: ctx.store()?, by_ms: 200 })))
+        .edit(Slot::Span),
     offer(&[Menu::Store], Process, "command-skew-clock", when::running,
-        |at| ask(Command::Machine(MachineCommand::SkewClock { store: at.store()?, by_ms: 30_000 })))
-        .edit(5),
+        |ctx| ask(Command::Machine(MachineCommand::SkewClock {
+            store: ctx.store()?, by_ms: 30_000 })))
+        .edit(Slot::Span),
     offer(&[Menu::Store], Process, "command-fill-disk", when::always,
-        |at| ask(Command::Machine(MachineCommand::FillDisk { store: at.store()?, percent: 100 })))
-        .edit(5),
+        |ctx| ask(Command::Machine(MachineCommand::FillDisk { store: ctx.store()?, percent: 100 })))
+        .edit(Slot::Percent),
     offer(&[Menu::Store], Process, "menu-free-disk", when::always,
-        |at| ask(Command::Machine(MachineCommand::FillDisk { store: at.store()?, percent: 0 }))),
+        |ctx| ask(Command::Machine(MachineCommand::FillDisk { store: ctx.store()?, percent: 0 }))),
     offer(&[Menu::Store], Process, "command-resize-disk", when::always,
-        |at| ask(Command::Machine(MachineCommand::ResizeDisk { store: at.store()?, mib: 2 << 20 })))
-        .edit(5),
+        |ctx| ask(Command::Machine(MachineCommand::ResizeDisk {
+            store: ctx.store()?, mib: 2 << 20 })))
+        .edit(Slot::Size),
     offer(&[Menu::Store], Process, "command-unmount-disk", when::stopped,
-        |at| ask(Command::Machine(MachineCommand::UnmountDisk(at.store()?)))),
+        |ctx| ask(Command::Machine(MachineCommand::UnmountDisk(ctx.store()?)))),
     offer(&[Menu::Store], Process, "command-mount-disk", when::stopped,
-        |at| ask(Command::Machine(MachineCommand::MountDisks(vec![at.store()?])))),
+        |ctx| ask(Command::Machine(MachineCommand::MountDisks(vec![ctx.store()?])))),
     offer(&[Menu::Store], Process, "command-lose-disk", when::stopped,
-        |at| ask(Command::LoseDisk(at.store()?))).dangerous(),
-    offer(&[Menu::Cluster], Process, "menu-add-tikv-in-zone", when::always, |at| {
-        let zone = at.cluster.stores.iter().find(|store| !store.zone.is_empty())?.zone;
-        new_store(at, Engine::TiKv, Some(zone))
-    }).edit(2),
+        |ctx| ask(Command::LoseDisk(ctx.store()?))).dangerous(),
+    offer(&[Menu::Cluster], Process, "menu-add-tikv-in-zone", when::always, |ctx| {
+        let zone = ctx.cluster.stores.iter().find(|store| !store.zone.is_empty())?.zone;
+        new_store(ctx, Engine::TiKv, Some(zone))
+    }).edit(Slot::Store),
     offer(&[Menu::Cluster], Process, "menu-add-tikv", when::always,
-        |at| new_store(at, Engine::TiKv, None)).edit(2),
+        |ctx| new_store(ctx, Engine::TiKv, None)).edit(Slot::Store),
     offer(&[Menu::Cluster], Process, "menu-add-tiflash", when::always,
-        |at| new_store(at, Engine::TiFlash, None)).edit(2),
+        |ctx| new_store(ctx, Engine::TiFlash, None)).edit(Slot::Store),
 ];
 
-fn new_store(at: &MenuContext<'_>, engine: Engine, zone: Option<&str>) -> Option<Request> {
+fn new_store(ctx: &MenuContext<'_>, engine: Engine, zone: Option<&str>) -> Option<Request> {
     let labels = zone.map(|zone| ("zone".to_owned(), zone.to_owned())).into_iter().collect();
-    let (id, address) = (at.cluster.new_store(), at.cluster.new_address(engine));
+    let id = ctx.cluster.new_store();
+    let address = ctx.cluster.new_address(engine);
     ask(Command::AddStores(vec![StoreMeta { id, engine, address, labels }]))
 }
 
-fn machine(asked: MachineCommand) -> Result<Request, ParseError> {
-    command(Command::Machine(asked))
+fn machine(machine_command: MachineCommand) -> Result<Request, ParseError> {
+    command(Command::Machine(machine_command))
 }
 
 fn stores(words: &mut Words<'_>) -> Result<Vec<StoreId>, ParseError> {
@@ -144,6 +148,7 @@ fn percent(words: &mut Words<'_>) -> Result<u64, ParseError> {
     number_up_to(100, word, word.text.strip_suffix('%').unwrap_or_default(), what)
 }
 
+/// Parses the arguments of `add store`: IDs, an engine, and optional labels and address.
 fn add_stores(words: &mut Words<'_>) -> Result<Vec<StoreMeta>, ParseError> {
     let ids = words.stores()?;
     let kind = words.word("expect-engine")?;
@@ -152,7 +157,9 @@ fn add_stores(words: &mut Words<'_>) -> Result<Vec<StoreMeta>, ParseError> {
         "tiflash" => Engine::TiFlash,
         _ => return Err(kind.expected("expect-engine")),
     };
-    let (mut address, mut labels) = (None, SortedMap::new());
+
+    let mut address = None;
+    let mut labels = SortedMap::new();
     while let Some(word) = words.next() {
         match word.text {
             "zone" => {
@@ -164,7 +171,7 @@ fn add_stores(words: &mut Words<'_>) -> Result<Vec<StoreMeta>, ParseError> {
                 let value = words.word("expect-label-value")?;
                 labels.insert(key.text.to_owned(), value.text.to_owned());
             }
-            // Each store has its own.
+            // Several stores cannot share an address.
             "address" if ids.len() == 1 => {
                 address = Some(words.word("expect-address")?.text.to_owned());
             }
@@ -172,6 +179,7 @@ fn add_stores(words: &mut Words<'_>) -> Result<Vec<StoreMeta>, ParseError> {
             _ => return Err(word.expected("expect-stores-part")),
         }
     }
+
     let meta = |id| StoreMeta {
         id,
         engine,
@@ -248,7 +256,9 @@ pub(crate) fn line(command: &MachineCommand, path: Option<&str>) -> String {
             let (directory, regions) = (directory(*store), List(regions));
             format!("tikv-ctl --data-dir {directory} tombstone{pd} -r {regions}{force}")
         }
-        MachineCommand::RemoveFailStores(asked) => tikv_ctl::line(asked, &directory(asked.store)),
+        MachineCommand::RemoveFailStores(removal) => {
+            tikv_ctl::line(removal, &directory(removal.store))
+        }
     }
 }
 

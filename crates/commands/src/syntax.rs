@@ -1,5 +1,7 @@
-//! How commands are typed: one [`Syntax`] a command, in the module of its family. Reading,
-//! completion, `help` and "did you mean" all follow from it.
+//! The rows of the grammar: each [`Syntax`] describes how one command is typed. This module finds
+//! the row for a line, and builds the error with suggestions if there is none.
+//!
+//! A command's *fixed words* are those that name it, such as `store delete`.
 
 use sim::sorted::Order;
 
@@ -8,6 +10,7 @@ use crate::pd_config::wrong_option;
 use crate::request::Request;
 use crate::words::{Word, Words};
 
+/// The program that a command belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Tool {
     PdCtl,
@@ -35,7 +38,7 @@ const PROGRAMS: [&str; 11] = [
 ];
 
 impl Tool {
-    /// Whose command a line is, as [`Request`] prints it.
+    /// The tool of a line as [`Request`] prints it.
     pub(crate) fn of(line: &str) -> Tool {
         match line.split(' ').next().unwrap_or_default() {
             "pd-ctl" => Tool::PdCtl,
@@ -52,20 +55,20 @@ pub fn is_real(line: &str) -> bool {
     Tool::of(line) != Tool::Simulator
 }
 
-/// Reads what follows a command's fixed words. For SQL it reads the whole statement.
+/// Parses the arguments after a command's fixed words. For SQL, parses the whole statement.
 pub(crate) type Read = fn(&mut Words<'_>) -> Result<Request, ParseError>;
 
 /// How a command is typed, and what it does.
 #[derive(Clone, Copy, Debug)]
 pub struct Syntax {
-    /// Whose command it is, unless its first word tells: see [`Syntax::tool`].
+    /// `None` if the first word determines the tool.
     tool: Option<Tool>,
     /// Its fixed words, without `pd-ctl`: `store delete`.
     pub words: &'static str,
-    /// What follows: `[…]` may be left out, `A|B` is a choice, `…` goes on, and words such as
-    /// `STORE` stand for what the cluster has.
+    /// The pattern of its arguments: `[…]` is optional, `A|B` is a choice, `…` repeats, and words
+    /// such as `STORE` are slots for values.
     pub arguments: &'static str,
-    /// The key of the text that says what it does. Menus show it, too.
+    /// The key of its help text, which also identifies the row.
     pub help: &'static str,
     /// What the real tool prints when it has accepted the command.
     pub reply: &'static str,
@@ -98,7 +101,7 @@ pub(crate) const fn sql(
     Syntax { tool: Some(Tool::Sql), words, arguments, help, reply: "", read: crate::tables::read }
 }
 
-/// A command of neither.
+/// A row for a command that is neither pd-ctl's nor SQL.
 pub(crate) const fn other(
     words: &'static str,
     arguments: &'static str,
@@ -129,7 +132,7 @@ impl Syntax {
         self.usage().replace("STORE,…", "502").replace("STORE", "502").replace("REGION", "52973")
     }
 
-    /// How many fixed words it has, if `words` go on with all of them.
+    /// The number of its fixed words, if `words` begin with all of them.
     fn begins(&self, words: &Words<'_>) -> Option<usize> {
         let fixed = self.words.split(' ');
         let count = fixed.clone().count();
@@ -137,8 +140,7 @@ impl Syntax {
     }
 }
 
-/// Reads a command that is no SQL: the one with the most fixed words of those that the line begins
-/// with.
+/// Parses a line that is not SQL, with the row of `known` that matches the most fixed words.
 pub(crate) fn read(
     words: &mut Words<'_>,
     known: &[&Syntax],
@@ -153,7 +155,8 @@ pub(crate) fn read(
         }
         None => {
             let mut error = unknown(words, known);
-            // A first word may be meant for any program, unless `pd-ctl` stands before it.
+            // Without `pd-ctl` in front, the word may be meant for any program, so pd-ctl's
+            // error would mislead.
             if let Problem::UnknownCommand { word, of, near } = &error.problem
                 && of == "pd-ctl"
                 && !is_for_pd_ctl
@@ -165,7 +168,7 @@ pub(crate) fn read(
     }
 }
 
-/// Of the commands that a line begins with, the one with the most fixed words, and their number.
+/// The row of `known` that matches the most fixed words of the line, and the number of those words.
 pub(crate) fn longest<'a>(
     words: &Words<'_>,
     known: impl Iterator<Item = &'a Syntax>,
@@ -176,17 +179,18 @@ pub(crate) fn longest<'a>(
     begun.max_by_key(|(length, _)| *length)
 }
 
-/// What is wrong with a line that begins as some commands do, or as none, and goes on as none.
+/// The error for a line that matches no row. Consumes words while they still begin some command, so
+/// that the error points at the first wrong one.
 fn unknown(words: &mut Words<'_>, known: &[&Syntax]) -> ParseError {
     let mut group = String::new();
-    let mut inside = known.to_vec();
-    for at in 0.. {
-        let next = next_words(&inside, at);
+    let mut candidates = known.to_vec();
+    for index in 0.. {
+        let next = next_words(&candidates, index);
         let Some(word) = words.peek().filter(|word| next.iter().any(|next| next == word.text))
         else {
-            return wrong_word(&group, next, &inside, words);
+            return wrong_word(&group, next, &candidates, words);
         };
-        inside.retain(|syntax| syntax.words.split(' ').nth(at) == Some(word.text));
+        candidates.retain(|syntax| syntax.words.split(' ').nth(index) == Some(word.text));
         group += if group.is_empty() { "" } else { " " };
         group += word.text;
         words.next();
@@ -194,27 +198,36 @@ fn unknown(words: &mut Words<'_>, known: &[&Syntax]) -> ParseError {
     unreachable!("a line has an end")
 }
 
-/// The different words that stand at a place of these commands; those of SQL in small letters.
-fn next_words(known: &[&Syntax], at: usize) -> Vec<String> {
+/// The distinct fixed words that these commands have at `index`. SQL keywords are in lower case.
+fn next_words(known: &[&Syntax], index: usize) -> Vec<String> {
     let mut next: Vec<String> = Vec::new();
     for syntax in known {
-        let word = syntax.words.split(' ').nth(at).map(|word| match syntax.tool() {
+        let word = syntax.words.split(' ').nth(index).map(|word| match syntax.tool() {
             Tool::Sql => word.to_ascii_lowercase(),
             Tool::PdCtl | Tool::Tiup | Tool::Shell | Tool::Simulator => word.to_owned(),
         });
-        next.extend(word.filter(|word| !next.contains(word)));
+        if let Some(word) = word
+            && !next.contains(&word)
+        {
+            next.push(word);
+        }
     }
     next
 }
 
-/// The answer to what follows `group`, the beginning of the commands `inside`, where only the words
-/// `next` can stand.
-fn wrong_word(group: &str, next: Vec<String>, inside: &[&Syntax], words: &Words<'_>) -> ParseError {
-    let is_pd_ctl = inside.iter().all(|syntax| syntax.tool() == Tool::PdCtl);
+/// The error for a missing or wrong word after `group`, the words matched so far. `candidates` are
+/// the commands that begin with `group`, and `next` are their possible next words.
+fn wrong_word(
+    group: &str,
+    next: Vec<String>,
+    candidates: &[&Syntax],
+    words: &Words<'_>,
+) -> ParseError {
+    let is_pd_ctl = candidates.iter().all(|syntax| syntax.tool() == Tool::PdCtl);
     match words.peek() {
         Some(word) if group.is_empty() => {
-            // Most commands of the simulation's own are faults: nobody who means another thing
-            // should be led to one, and nobody at all to one that destroys data.
+            // Most of the simulator's commands inject faults. Suggest one only if it begins like
+            // the typed word, and never one that destroys data.
             let typed = word.text.to_ascii_lowercase();
             let begins_alike =
                 |syntax: &Syntax| syntax.words.to_ascii_lowercase().get(..2) == typed.get(..2);
@@ -225,12 +238,12 @@ fn wrong_word(group: &str, next: Vec<String>, inside: &[&Syntax], words: &Words<
             let is_likely = |syntax: &&Syntax| {
                 syntax.tool() == Tool::PdCtl || (begins_alike(syntax) && !destroys(syntax))
             };
-            let likely: Vec<&Syntax> = inside.iter().copied().filter(is_likely).collect();
+            let likely: Vec<&Syntax> = candidates.iter().copied().filter(is_likely).collect();
             let mut next = next_words(&likely, 0);
             next.order();
             unknown_command(word, "pd-ctl", &next)
         }
-        // pd-ctl sends any option; it is PD that knows none of this name.
+        // pd-ctl accepts any option, so the error is PD's.
         _ if group == "config set" => wrong_option(words),
         Some(word) if is_pd_ctl => unknown_command(word, &format!("pd-ctl {group}"), &next),
         None if is_pd_ctl => {
@@ -244,29 +257,33 @@ fn wrong_word(group: &str, next: Vec<String>, inside: &[&Syntax], words: &Words<
         }
         Some(word) if group == "tikv-test" => unknown_command(word, group, &next),
         Some(_) | None => {
-            let example = inside.first().map_or(String::new(), |syntax| syntax.example());
+            let example = candidates.first().map_or(String::new(), |syntax| syntax.example());
             words.expected(Expected::OneOf(next, example))
         }
     }
 }
 
-/// The error that `of` has no such command.
+/// The error that `word` is not a subcommand of `of`, with suggestions from `known`.
 pub(crate) fn unknown_command(word: Word<'_>, of: &str, known: &[impl AsRef<str>]) -> ParseError {
     let near = near(word.text, known);
     word.error(Problem::UnknownCommand { word: word.text.to_owned(), of: of.to_owned(), near })
 }
 
-/// Which of the `known` words look most like `word`: begun with it, or at most two letters off,
+/// The `known` words most like `word`: those that begin with it, or are at most two edits away,
 /// which is cobra's rule.
 pub(crate) fn near(word: &str, known: &[impl AsRef<str>]) -> Vec<String> {
     let word = word.to_ascii_lowercase();
-    let off = |known: &str| if known.starts_with(&word) { 0 } else { letters_off(&word, known) };
-    let known = known.iter().map(|known| (off(known.as_ref()), known.as_ref()));
-    let known: Vec<(usize, &str)> = known.collect();
-    // What is one letter off should not be drowned in what is two off.
-    let least = known.iter().map(|(off, _)| *off).min().filter(|off| *off < word.len().min(3));
-    let nearest = known.iter().filter(|(off, _)| Some(*off) == least);
-    nearest.map(|(_, known)| (*known).to_owned()).collect()
+    let distance_to =
+        |name: &str| if name.starts_with(&word) { 0 } else { letters_off(&word, name) };
+    let names = known.iter().map(AsRef::as_ref);
+    let distances: Vec<(usize, &str)> = names.map(|name| (distance_to(name), name)).collect();
+
+    // Keep only the closest words, so that weaker matches do not bury them.
+    let limit = word.len().min(3);
+    let smallest = distances.iter().map(|(distance, _)| *distance).min();
+    let nearest =
+        distances.iter().filter(|(distance, _)| Some(*distance) == smallest && *distance < limit);
+    nearest.map(|(_, name)| (*name).to_owned()).collect()
 }
 
 /// The Levenshtein distance, capped: words of very different length are not compared.

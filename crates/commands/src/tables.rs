@@ -1,5 +1,5 @@
-//! SQL: tables, their regions and TiFlash replicas, with TiDB's errors. Keywords have no case, the
-//! final `;` is optional, names may be in back-quotes.
+//! Parses and prints SQL about tables, their Regions and TiFlash replicas, with TiDB's errors.
+//! Keywords are case-insensitive, the final `;` is optional, and names may be in backquotes.
 
 use sim::clients::ReadFrom;
 use sim::tidb::SYSTEM_SCHEMAS;
@@ -8,6 +8,7 @@ use sim::{Command, SplitPoints, TableCommand};
 
 use crate::error::{ParseError, Problem};
 use crate::menu::{Group, Menu, Offer, ask, look, offer, when};
+use crate::pattern::Slot;
 use crate::policies;
 use crate::request::{Query, Request, command};
 use crate::select::{self, Select};
@@ -15,7 +16,7 @@ use crate::statement::{Statement, name};
 use crate::syntax::{Syntax, sql};
 use crate::words::Words;
 
-#[rustfmt::skip] // A table; broken over lines it cannot be read as one.
+#[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
     sql("ALTER TABLE", "TABLE SET TIFLASH REPLICA COUNT;", "command-tiflash-replica"),
     sql("CREATE DATABASE", "[IF NOT EXISTS] NAME;", "command-create-database"),
@@ -34,36 +35,37 @@ pub(crate) const SYNTAX: &[Syntax] = &[
 pub(crate) const OFFERS: &[Offer] = &[
     offer(&[Menu::Cluster], Group::Table, "command-create-database", when::always, |_| {
         ask(TableCommand::CreateDatabase { name: "shop".to_owned(), if_not_exists: false })
-    }).edit(2),
-    offer(&[Menu::Cluster], Group::Table, "command-create-table", when::always, |at| {
-        let table = at.cluster.new_table();
+    }).edit(Slot::Name),
+    offer(&[Menu::Cluster], Group::Table, "command-create-table", when::always, |ctx| {
+        let table = ctx.cluster.new_table();
         ask(TableCommand::Create { table, if_not_exists: false })
-    }).edit(2),
+    }).edit(Slot::Name),
     offer(&[Menu::Table], Group::Replicas, "menu-replicas-0", when::replica,
-        |at| ask(Command::SetTiflashReplica { table: at.table()?, count: 0 })),
+        |ctx| ask(Command::SetTiflashReplica { table: ctx.table()?, count: 0 })),
     offer(&[Menu::Table], Group::Replicas, "menu-replicas-1", when::stores_for::<1>,
-        |at| ask(Command::SetTiflashReplica { table: at.table()?, count: 1 })),
+        |ctx| ask(Command::SetTiflashReplica { table: ctx.table()?, count: 1 })),
     offer(&[Menu::Table], Group::Replicas, "menu-replicas-2", when::stores_for::<2>,
-        |at| ask(Command::SetTiflashReplica { table: at.table()?, count: 2 })),
+        |ctx| ask(Command::SetTiflashReplica { table: ctx.table()?, count: 2 })),
     offer(&[Menu::Table], Group::Table, "command-drop-table", when::always,
-        |at| ask(TableCommand::Drop { table: at.table()?, if_exists: false })).dangerous(),
-    offer(&[Menu::Table], Group::Ranges, "command-split-table-evenly", when::always, |at| {
+        |ctx| ask(TableCommand::Drop { table: ctx.table()?, if_exists: false })).dangerous(),
+    offer(&[Menu::Table], Group::Ranges, "command-split-table-evenly", when::always, |ctx| {
         let points = SplitPoints::Between { lower: 0, upper: 10_000, regions: 4 };
-        ask(TableCommand::Split { table: at.table()?, at: points })
-    }).edit(6),
-    offer(&[Menu::Table], Group::Ranges, "command-split-table-by", when::always, |at| {
+        ask(TableCommand::Split { table: ctx.table()?, at: points })
+    }).edit_last(Slot::Number),
+    offer(&[Menu::Table], Group::Ranges, "command-split-table-by", when::always, |ctx| {
         let points = SplitPoints::By(vec![1_000, 2_000]);
-        ask(TableCommand::Split { table: at.table()?, at: points })
-    }).edit(4),
+        ask(TableCommand::Split { table: ctx.table()?, at: points })
+    }).edit(Slot::Number),
     offer(&[Menu::Table], Group::Look, "command-count-tikv", when::always,
-        |at| look(Query::CountRows { table: at.table()?, from: ReadFrom::TiKv })),
+        |ctx| look(Query::CountRows { table: ctx.table()?, from: ReadFrom::TiKv })),
     offer(&[Menu::Table], Group::Look, "command-count-tiflash", when::always,
-        |at| look(Query::CountRows { table: at.table()?, from: ReadFrom::TiFlash })),
+        |ctx| look(Query::CountRows { table: ctx.table()?, from: ReadFrom::TiFlash })),
     offer(&[Menu::Table], Group::Look, "command-table-regions", when::always,
-        |at| look(Query::TableRegions { table: at.table()?, vertical: false })),
+        |ctx| look(Query::TableRegions { table: ctx.table()?, vertical: false })),
 ];
 
-/// Whether a line is SQL. `drop` alone is what becomes of messages.
+/// Whether a line is SQL. `drop` needs its second word, because the simulator's `drop` drops
+/// messages.
 pub(crate) fn is_sql(words: &Words<'_>) -> bool {
     let mut words = words.rest();
     let mut next = || words.next().map_or("", |word| word.text.trim_end_matches(';'));
@@ -101,6 +103,7 @@ pub(crate) fn read(words: &mut Words<'_>) -> Result<Request, ParseError> {
     Ok(request)
 }
 
+/// Parses the rest of `ALTER PLACEMENT POLICY` or `ALTER TABLE`, after `ALTER`.
 fn alter(statement: &mut Statement<'_>) -> Result<Request, ParseError> {
     if statement.keywords(POLICY)? {
         let if_exists = statement.keywords(IF_EXISTS)?;
@@ -125,7 +128,7 @@ const POLICY: &[&str] = &["placement", "policy"];
 const IF_EXISTS: &[&str] = &["if", "exists"];
 const IF_NOT_EXISTS: &[&str] = &["if", "not", "exists"];
 
-/// `CREATE TABLE t (id BIGINT PRIMARY KEY, …)`. What columns there are makes no difference here.
+/// Parses a policy, database or table after `CREATE`. Column definitions are ignored.
 fn create(statement: &mut Statement<'_>) -> Result<Request, ParseError> {
     let is_policy = statement.keywords(POLICY)?;
     let is_database = statement.keyword("database") || statement.keyword("schema");
@@ -160,6 +163,7 @@ fn drop(statement: &mut Statement<'_>) -> Result<Request, ParseError> {
     })
 }
 
+/// Parses the rest of `SPLIT TABLE t BY …` or `SPLIT TABLE t BETWEEN …`, after `SPLIT`.
 fn split(statement: &mut Statement<'_>) -> Result<Request, ParseError> {
     statement.demand("table")?;
     let table = statement.table()?;
@@ -240,6 +244,8 @@ pub(crate) fn count_rows(table: &str, from: ReadFrom) -> String {
     format!("SELECT {hint}COUNT(*) FROM {table};")
 }
 
+/// Parses a `SELECT`. Only `information_schema`'s cluster tables and `COUNT(*)` of a user's table
+/// are simulated.
 fn read_select(statement: &mut Statement<'_>) -> Result<Query, ParseError> {
     statement.demand("select")?;
     if statement.keyword("/*+") {
@@ -257,7 +263,7 @@ fn read_select(statement: &mut Statement<'_>) -> Result<Query, ParseError> {
     Ok(Query::CountRows { table, from: ReadFrom::TiKv })
 }
 
-/// What follows `SELECT COUNT`.
+/// Parses `(*) FROM t` after `SELECT COUNT`, and returns the table.
 fn count(statement: &mut Statement<'_>) -> Result<String, ParseError> {
     statement.demand("(")?;
     if !statement.keyword("*") {
@@ -268,7 +274,8 @@ fn count(statement: &mut Statement<'_>) -> Result<String, ParseError> {
     statement.table()
 }
 
-/// What follows `SELECT /*+`: the one hint that can be read, which has to name the table.
+/// Parses the rest of a count after `SELECT /*+`. The only supported hint reads the counted table
+/// from TiFlash.
 fn count_from_tiflash(statement: &mut Statement<'_>) -> Result<Query, ParseError> {
     for word in ["read_from_storage", "(", "tiflash", "["] {
         statement.demand(word)?;
@@ -278,19 +285,16 @@ fn count_from_tiflash(statement: &mut Statement<'_>) -> Result<Query, ParseError
         statement.demand(word)?;
     }
     let table = count(statement)?;
-    let is_it = table
-        .rsplit('.')
-        .next()
-        .zip(name(hinted.text))
-        .is_some_and(|(bare, hinted)| bare.eq_ignore_ascii_case(hinted));
-    match is_it {
-        true => Ok(Query::CountRows { table, from: ReadFrom::TiFlash }),
-        false => Err(hinted.expected("expect-hinted-table")),
+
+    let bare_name = table.rsplit('.').next().unwrap_or_default();
+    if !name(hinted.text).is_some_and(|hinted| bare_name.eq_ignore_ascii_case(hinted)) {
+        return Err(hinted.expected("expect-hinted-table"));
     }
+    Ok(Query::CountRows { table, from: ReadFrom::TiFlash })
 }
 
-/// TiDB reads far more in a query than can be asked here: only one that ends too early is surely
-/// wrong.
+/// Turns a syntax error in a `SELECT` into "not modelled", since TiDB accepts far more than this
+/// parser. Only a statement that ends too early is certainly wrong.
 fn beyond(mut error: ParseError, statement: &Statement<'_>) -> ParseError {
     if let Problem::SqlSyntax { near, .. } = &error.problem
         && !near.trim_matches(';').is_empty()
@@ -301,8 +305,8 @@ fn beyond(mut error: ParseError, statement: &Statement<'_>) -> ParseError {
     error
 }
 
-/// What can be asked of one of the tables about the cluster, of a table whose rows are not
-/// modelled, or instead of another system table.
+/// The error for an unsupported query on `source`, with the nearest supported one. `table` is set
+/// if the source is a simulated table of `information_schema`.
 fn not_modelled(source: &str, table: Option<InfoTable>) -> Problem {
     if let Some(table) = table {
         return Problem::NotModelled(Select::all(table).to_string());

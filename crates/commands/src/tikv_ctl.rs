@@ -19,7 +19,7 @@ use crate::request::{Query, Request, command};
 use crate::syntax::{Syntax, other};
 use crate::words::{List, Word, Words, id};
 
-#[rustfmt::skip] // A table; broken over lines it cannot be read as one.
+#[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
     other("tikv-ctl", "--data-dir /tikv/STORE/data raft region [-r REGION] [--all-regions]",
         "command-raft-region", read),
@@ -33,20 +33,20 @@ pub(crate) const SYNTAX: &[Syntax] = &[
 
 #[rustfmt::skip]
 pub(crate) const OFFERS: &[Offer] = &[
-    offer(&[Menu::Peer], Look, "command-raft-region", when::always, |at| {
-        look(Query::RaftRegion { at: Place::Store(at.store()?), region: at.region() })
+    offer(&[Menu::Peer], Look, "command-raft-region", when::always, |ctx| {
+        look(Query::RaftRegion { at: Place::Store(ctx.store()?), region: ctx.region() })
     }),
-    offer(&[Menu::Peer], Replicas, "command-recreate-region", when::stopped, |at| {
-        let (store, region) = (at.store()?, at.region()?);
+    offer(&[Menu::Peer], Replicas, "command-recreate-region", when::stopped, |ctx| {
+        let (store, region) = (ctx.store()?, ctx.region()?);
         ask(Command::Machine(MachineCommand::RecreateRegion { store, region }))
     }).dangerous(),
-    offer(&[Menu::Peer], Replicas, "command-tombstone-peer", when::stopped, |at| {
-        let (store, regions) = (at.peer()?.store, vec![at.region()?]);
+    offer(&[Menu::Peer], Replicas, "command-tombstone-peer", when::stopped, |ctx| {
+        let (store, regions) = (ctx.peer()?.store, vec![ctx.region()?]);
         ask(Command::Machine(MachineCommand::Tombstone { store, regions, force: true }))
     }).dangerous(),
 ];
 
-/// Whose disk `tikv-ctl` looks at.
+/// The store on which `tikv-ctl` works.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Place {
     /// `--data-dir`: a store's, whether it runs or not.
@@ -57,7 +57,7 @@ pub enum Place {
     Host(String),
 }
 
-/// Reads the flags that say where, and a command.
+/// Parses tikv-ctl's global flags, which select the store, and then a subcommand.
 pub(crate) fn read(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let mut place = None;
     while let Some(word) = words.peek().filter(|word| word.text.starts_with('-')) {
@@ -70,12 +70,15 @@ pub(crate) fn read(words: &mut Words<'_>) -> Result<Request, ParseError> {
             _ => return Err(word.error(Problem::UnknownFlag(flag.to_owned()))),
         }
     }
-    // These name their data after the command, or need none.
+
+    // These subcommands need no `--data-dir` before them, and are not simulated.
     let nearest = "tikv-ctl --data-dir /tikv/…/data raft region --all-regions";
-    let placeless = ["bad-ssts", "ldb", "sst_dump", "compact-cluster", "split-region", "flashback"];
-    if let Some(word) = words.peek().filter(|word| placeless.contains(&word.text)) {
+    let unsupported =
+        ["bad-ssts", "ldb", "sst_dump", "compact-cluster", "split-region", "flashback"];
+    if let Some(word) = words.peek().filter(|word| unsupported.contains(&word.text)) {
         return Err(word.error(Problem::NotModelled(nearest.to_owned())));
     }
+
     let place = place.ok_or_else(|| words.expected("expect-data-dir"))?;
     if words.skip("raft") && words.skip("region") {
         return raft_region(place, words);
@@ -84,7 +87,8 @@ pub(crate) fn read(words: &mut Words<'_>) -> Result<Request, ParseError> {
         return remove_fail_stores(place, words);
     }
     if words.skip("recreate-region") {
-        let (store, flags) = (local(&place, words)?, Flags::read(words, "-p= -r=")?);
+        let store = local(&place, words)?;
+        let flags = Flags::read(words, "-p= -r=")?;
         flags.value("-p").ok_or_else(|| words.expected("expect-pd-flag"))?;
         let [region] = regions(&flags, words)?[..] else {
             return Err(words.expected("expect-region-flag"));
@@ -92,9 +96,11 @@ pub(crate) fn read(words: &mut Words<'_>) -> Result<Request, ParseError> {
         return edit(place, MachineCommand::RecreateRegion { store, region });
     }
     if words.skip("tombstone") {
-        let (store, flags) = (local(&place, words)?, Flags::read(words, "-p= -r= --force")?);
+        let store = local(&place, words)?;
+        let flags = Flags::read(words, "-p= -r= --force")?;
         // With `-p`, tikv-ctl asks PD in spite of `--force`. TiKV: `cmd/tikv-ctl/src/main.rs`.
-        let (force, regions) = (flags.value("-p").is_none(), regions(&flags, words)?);
+        let force = flags.value("-p").is_none();
+        let regions = regions(&flags, words)?;
         if force && !flags.has("--force") {
             return Err(words.expected("expect-pd-flag"));
         }
@@ -106,9 +112,10 @@ pub(crate) fn read(words: &mut Words<'_>) -> Result<Request, ParseError> {
     }
 }
 
-/// The store whose disk is to be changed, which tikv-ctl cannot do remotely.
-fn local(at: &Place, words: &Words<'_>) -> Result<StoreId, ParseError> {
-    match at {
+/// The store whose disk is changed, which tikv-ctl cannot do through `--host`. For a path without
+/// an ID, the cluster later replaces `ANY_STORE`.
+fn local(place: &Place, words: &Words<'_>) -> Result<StoreId, ParseError> {
+    match place {
         Place::Store(store) => Ok(*store),
         Place::Directory(..) => Ok(ANY_STORE),
         Place::Host(_) => Err(words.expected("expect-data-dir")),
@@ -118,9 +125,14 @@ fn local(at: &Place, words: &Words<'_>) -> Result<StoreId, ParseError> {
 fn regions(flags: &Flags, words: &Words<'_>) -> Result<Vec<RegionId>, ParseError> {
     flags.at_most(0)?;
     flags.value("-r").ok_or_else(|| words.expected("expect-region-flag"))?;
-    flags.list("-r").iter().map(|at| id(*at, at.text, "expect-region").map(RegionId)).collect()
+    flags
+        .list("-r")
+        .iter()
+        .map(|word| id(*word, word.text, "expect-region").map(RegionId))
+        .collect()
 }
 
+/// Parses the flags of `raft region`.
 fn raft_region(at: Place, words: &mut Words<'_>) -> Result<Request, ParseError> {
     let mut region = None;
     while let Some(word) = words.next() {
@@ -140,9 +152,12 @@ fn raft_region(at: Place, words: &mut Words<'_>) -> Result<Request, ParseError> 
     Ok(Request::Query(Query::RaftRegion { at, region }))
 }
 
-fn remove_fail_stores(at: Place, words: &mut Words<'_>) -> Result<Request, ParseError> {
-    let store = local(&at, words)?;
-    let (mut failed, mut regions, mut all) = (Vec::new(), Vec::new(), false);
+/// Parses the flags of `unsafe-recover remove-fail-stores`.
+fn remove_fail_stores(place: Place, words: &mut Words<'_>) -> Result<Request, ParseError> {
+    let store = local(&place, words)?;
+    let mut failed = Vec::new();
+    let mut regions = Vec::new();
+    let mut all = false;
     let mut promote_learner = false;
     while let Some(word) = words.next() {
         match word.text {
@@ -165,18 +180,22 @@ fn remove_fail_stores(at: Place, words: &mut Words<'_>) -> Result<Request, Parse
             }
         }
     }
+
     if failed.is_empty() {
         return Err(words.expected("expect-fail-stores"));
     }
+    // Exactly one of `--all-regions` and `-r` is required.
     if all != regions.is_empty() {
         return Err(words.expected("expect-all-regions"));
     }
-    let asked = RemoveFailStores { store, failed, regions, promote_learner };
-    edit(at, MachineCommand::RemoveFailStores(asked))
+    let removal = RemoveFailStores { store, failed, regions, promote_learner };
+    edit(place, MachineCommand::RemoveFailStores(removal))
 }
 
-fn edit(at: Place, change: MachineCommand) -> Result<Request, ParseError> {
-    match at {
+/// The request for a change of a disk. With a path that has no store ID, it goes to the host, which
+/// finds the store.
+fn edit(place: Place, change: MachineCommand) -> Result<Request, ParseError> {
+    match place {
         Place::Directory(hosts, path) => {
             command(HostAction::TikvCtl(path, change.into()).on(hosts))
         }
@@ -205,10 +224,10 @@ fn directory(path: Word<'_>) -> Result<Place, ParseError> {
 }
 
 /// The text of a question about a store's disk.
-pub(crate) fn raft_region_line(at: &Place, region: Option<RegionId>) -> String {
+pub(crate) fn raft_region_line(place: &Place, region: Option<RegionId>) -> String {
     let regions = region.map_or("--all-regions".to_owned(), |region| format!("-r {region}"));
     let line = |place: String| format!("tikv-ctl {place} raft region {regions}");
-    match at {
+    match place {
         Place::Store(store) => line(format!("--data-dir {}", data_dir(*store))),
         Place::Directory(hosts, path) => host::line(hosts, &line(format!("--data-dir {path}"))),
         Place::Host(address) => line(format!("--host {address}")),
@@ -216,13 +235,13 @@ pub(crate) fn raft_region_line(at: &Place, region: Option<RegionId>) -> String {
 }
 
 /// The text of `unsafe-recover remove-fail-stores`.
-pub(crate) fn line(asked: &RemoveFailStores, directory: &str) -> String {
-    let regions = match asked.regions.as_slice() {
+pub(crate) fn line(removal: &RemoveFailStores, directory: &str) -> String {
+    let regions = match removal.regions.as_slice() {
         [] => "--all-regions".to_owned(),
         some => format!("-r {}", List(some)),
     };
-    let promote = if asked.promote_learner { " --promote-learner" } else { "" };
-    let failed = List(&asked.failed);
+    let promote = if removal.promote_learner { " --promote-learner" } else { "" };
+    let failed = List(&removal.failed);
     let place = format!("--data-dir {directory}");
     format!("tikv-ctl {place} unsafe-recover remove-fail-stores -s {failed} {regions}{promote}")
 }

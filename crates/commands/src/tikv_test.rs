@@ -13,7 +13,7 @@ use crate::request::{Request, command};
 use crate::syntax::{Syntax, other};
 use crate::words::{self, List, Word, Words, number};
 
-#[rustfmt::skip] // A table; broken over lines it cannot be read as one.
+#[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
     other("tikv-test put", "REGION", "test-put", |words| request(ClientRequest::Put, words)),
     other("tikv-test get", "REGION", "test-get", |words| request(ClientRequest::Get, words)),
@@ -54,6 +54,7 @@ fn request(request: ClientRequest, words: &mut Words<'_>) -> Result<Request, Par
     end(TikvTest::Request { region, request }, words)
 }
 
+/// Parses the parts of a recovery plan for `store`, in any order.
 fn plan(store: StoreId, words: &mut Words<'_>) -> Result<RecoveryPlan, ParseError> {
     let what = "expect-plan-part";
     let mut plan = RecoveryPlan::default();
@@ -82,14 +83,20 @@ fn plan(store: StoreId, words: &mut Words<'_>) -> Result<RecoveryPlan, ParseErro
     Ok(plan)
 }
 
-/// An empty region with one voter, as PD has them created.
+/// Parses `REGION HEX..HEX PEER`: an empty Region with one voter on `store`, as in PD's recovery
+/// plans.
 fn creation(store: StoreId, words: &mut Words<'_>) -> Result<Region, ParseError> {
     let id = words.region()?;
-    let at = words.peek();
+    let range_word = words.peek();
     let (start, end) = words.keys()?;
-    if let Some(word) = at.filter(|_| !end.is_empty() && end <= start) {
+    // An empty end key is unbounded.
+    if let Some(word) = range_word
+        && !end.is_empty()
+        && end <= start
+    {
         return Err(word.expected("expect-key-order"));
     }
+
     let what = "expect-new-peer";
     let word = words.word(what)?;
     let peer = PeerId(words::id(word, word.text, what)?);
@@ -119,6 +126,7 @@ fn peers(words: &mut Words<'_>) -> Result<Vec<Peer>, ParseError> {
     word.text.split(',').map(|text| peer(word, text)).collect()
 }
 
+/// Parses `PEER@STORE[:learner]` from `text`, a part of `word`.
 fn peer(word: Word<'_>, text: &str) -> Result<Peer, ParseError> {
     let (text, role) = match text.strip_suffix(":learner") {
         Some(text) => (text, PeerRole::Learner),
@@ -129,6 +137,7 @@ fn peer(word: Word<'_>, text: &str) -> Result<Peer, ParseError> {
     Ok(Peer { id: PeerId(peer), store: StoreId(store), role })
 }
 
+/// Parses one or more pairs of a verb and a peer, up to the end of the line.
 fn changes(words: &mut Words<'_>) -> Result<Vec<PeerChange>, ParseError> {
     let what = "expect-change";
     let mut changes = Vec::new();

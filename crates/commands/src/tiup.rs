@@ -14,6 +14,7 @@ use crate::menu::{
     Group::{Look, Process},
     Menu, MenuContext, Offer, ask, look, offer, when,
 };
+use crate::pattern::Slot;
 use crate::request::{Query, Request, command};
 use crate::shell;
 use crate::syntax::{Syntax, other};
@@ -21,7 +22,7 @@ use crate::words::{Word, Words, number_up_to};
 
 const SELECTION: &str = "NAME [-N HOST:PORT,…] [-R ROLE,…]";
 
-#[rustfmt::skip] // A table; broken over lines it cannot be read as one.
+#[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
     other("tiup cluster display", "[NAME] [-R ROLE,…]", "command-tiup-display", |words| {
         let flags = flags(words, &format!("{FILTERS} --status-timeout="))?;
@@ -65,26 +66,26 @@ pub(crate) const OFFERS: &[Offer] = &[
         |_| look(Query::Nodes(Nodes::All))),
     offer(&[Menu::Cluster], Look, "command-tiup-audit", when::always, |_| look(Query::TiupOutput)),
     offer(&[Menu::Cluster], Process, "command-tiup-upgrade", when::always,
-        |_| ask(Command::upgrade(Release::V8_5_8))).edit(4),
+        |_| ask(Command::upgrade(Release::V8_5_8))).edit(Slot::Version),
     offer(&[Menu::Cluster], Process, "command-tiup-stop", when::always,
-        |_| all_tikv(TiupAction::Stop)).edit(5),
+        |_| all_tikv(TiupAction::Stop)).edit(Slot::Role),
     offer(&[Menu::Cluster], Process, "command-tiup-start", when::always,
-        |_| all_tikv(TiupAction::Start)).edit(5),
+        |_| all_tikv(TiupAction::Start)).edit(Slot::Role),
     offer(&[Menu::Cluster], Process, "command-tiup-restart", when::always,
-        |_| all_tikv(TiupAction::Restart)).edit(5),
+        |_| all_tikv(TiupAction::Restart)).edit(Slot::Role),
     offer(&[Menu::Cluster], Process, "command-tiup-reload", when::always,
-        |_| all_tikv(TiupAction::Reload(Rolling::default()))).edit(5),
-    offer(&[Menu::Cluster], Process, "menu-scale-out", when::always, |at| {
-        let (engine, address) = (Engine::TiKv, at.cluster.new_address(Engine::TiKv));
+        |_| all_tikv(TiupAction::Reload(Rolling::default()))).edit(Slot::Role),
+    offer(&[Menu::Cluster], Process, "menu-scale-out", when::always, |ctx| {
+        let (engine, address) = (Engine::TiKv, ctx.cluster.new_address(Engine::TiKv));
         let node = NewNode { engine, address, labels: Default::default() };
         ask(TiupAction::ScaleOut(vec![node]).on(Nodes::All))
-    }).edit(8),
+    }).edit_after("host:"),
     offer(&[Menu::Store], Process, "menu-reload-node", when::running,
-        |at| on_store(TiupAction::Reload(Rolling::default()), at)),
+        |ctx| on_store(TiupAction::Reload(Rolling::default()), ctx)),
     offer(&[Menu::Store], Process, "menu-scale-in", when::not_tombstone,
-        |at| on_store(TiupAction::ScaleIn { force: false }, at)),
+        |ctx| on_store(TiupAction::ScaleIn { force: false }, ctx)),
     offer(&[Menu::Store], Process, "menu-scale-in-force", when::always,
-        |at| on_store(TiupAction::ScaleIn { force: true }, at)).dangerous(),
+        |ctx| on_store(TiupAction::ScaleIn { force: true }, ctx)).dangerous(),
     offer(&[Menu::Cluster, Menu::Store], Process, "command-tiup-prune", when::some_tombstone,
         |_| ask(TiupAction::Prune { force: false }.on(Nodes::All))).dangerous(),
 ];
@@ -93,8 +94,8 @@ fn all_tikv(action: TiupAction) -> Option<Request> {
     ask(action.on(Nodes::Roles(vec![Role::Tikv])))
 }
 
-fn on_store(action: TiupAction, at: &MenuContext<'_>) -> Option<Request> {
-    ask(action.on(Nodes::At(vec![node_id(at.store?.engine, at.store?.address)])))
+fn on_store(action: TiupAction, ctx: &MenuContext<'_>) -> Option<Request> {
+    ask(action.on(Nodes::At(vec![node_id(ctx.store?.engine, ctx.store?.address)])))
 }
 
 pub(crate) const FILTERS: &str = "--node|-N= --role|-R=";
@@ -104,8 +105,9 @@ const GLOBAL: &str = "--yes|-y --ssh= --ssh-timeout= --wait-timeout= --concurren
 const NOT_MODELLED: &str = "--evict-leaders --restore-leaders --init --stage1 --stage2 --uptime \
                             --dashboard --version --versions --labels --process --format";
 
-fn flags(words: &mut Words<'_>, own: &str) -> Result<Flags, ParseError> {
-    Flags::read(words, &format!("{own} {GLOBAL}")).map_err(|mut error| {
+/// Parses the `known` and global flags. Reports TiUP's other flags as not modelled.
+fn flags(words: &mut Words<'_>, known: &str) -> Result<Flags, ParseError> {
+    Flags::read(words, &format!("{known} {GLOBAL}")).map_err(|mut error| {
         if let Problem::UnknownFlag(flag) = &error.problem
             && NOT_MODELLED.split(' ').any(|known| known == flag)
         {
@@ -115,17 +117,19 @@ fn flags(words: &mut Words<'_>, own: &str) -> Result<Flags, ParseError> {
     })
 }
 
-/// The flags of a command with `count` arguments, of which the cluster's name is the first.
-pub(crate) fn named(words: &mut Words<'_>, own: &str, count: usize) -> Result<Flags, ParseError> {
-    let flags = flags(words, own)?;
+/// Parses the flags of a command with at most `count` positional arguments, of which the first is
+/// the cluster's name.
+pub(crate) fn named(words: &mut Words<'_>, known: &str, count: usize) -> Result<Flags, ParseError> {
+    let flags = flags(words, known)?;
     flags.at_most(count)?;
-    // Saved scenarios may leave the name out where they select nodes.
-    match flags.positional.is_empty() && nodes(&flags)? == Nodes::All {
-        true => Err(words.expected("expect-cluster-name")),
-        false => Ok(flags),
+    // Saved scenarios may omit the name if they select nodes.
+    if flags.positional.is_empty() && nodes(&flags)? == Nodes::All {
+        return Err(words.expected("expect-cluster-name"));
     }
+    Ok(flags)
 }
 
+/// The nodes that `--node` and `--role` select.
 pub(crate) fn nodes(flags: &Flags) -> Result<Nodes, ParseError> {
     let role = |word: Word<'_>| {
         let known = Role::ALL.into_iter().find(|role| role.name() == word.text);
@@ -141,6 +145,8 @@ pub(crate) fn nodes(flags: &Flags) -> Result<Nodes, ParseError> {
     })
 }
 
+/// Parses the arguments of `start`, `stop` or `restart`. Starting or stopping exactly PD becomes
+/// `start pd` or `stop pd`.
 fn on_processes(action: TiupAction, words: &mut Words<'_>) -> Result<Request, ParseError> {
     let nodes = nodes(&named(words, FILTERS, 1)?)?;
     let is_only_pd = match nodes.filters() {
@@ -181,9 +187,14 @@ fn scale_in(words: &mut Words<'_>) -> Result<Request, ParseError> {
 pub(crate) fn filters(nodes: &Nodes) -> String {
     let (ids, roles) = nodes.filters();
     let roles: Vec<&str> = roles.iter().map(|role| role.name()).collect();
-    let ids = (!ids.is_empty()).then(|| format!(" -N {}", shell::argument(&ids.join(","))));
-    let roles = (!roles.is_empty()).then(|| format!(" -R {}", roles.join(",")));
-    ids.into_iter().chain(roles).collect()
+    let mut flags = String::new();
+    if !ids.is_empty() {
+        flags += &format!(" -N {}", shell::argument(&ids.join(",")));
+    }
+    if !roles.is_empty() {
+        flags += &format!(" -R {}", roles.join(","));
+    }
+    flags
 }
 
 /// The text of a command of TiUP.
@@ -194,6 +205,7 @@ pub(crate) fn line(TiupCommand { action, nodes }: &TiupCommand) -> String {
     if let TiupAction::ScaleOutPd(hosts) = action {
         return files::inline(FileReader::ScaleOut, &Document::PdTopology(hosts.clone()));
     }
+
     let mut line = format!("tiup cluster {} regionscope{}", action.name(), filters(nodes));
     let mut skip_restart = " --skip-restart";
     if let TiupAction::Upgrade(release, _) = action {

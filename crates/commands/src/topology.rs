@@ -14,7 +14,8 @@ const SECTIONS: [(Engine, &str, &str, &str, u64); 2] = [
     (Engine::TiFlash, "tiflash_servers", "flash_service_port", "learner_config", 3_930),
 ];
 
-/// Reads a file with stores, or one with members of PD.
+/// Parses a topology that adds either TiKV and TiFlash stores, or members of PD. Other components
+/// are not simulated.
 pub(crate) fn read(file: Field<'_>) -> Result<Document, ParseError> {
     let mut lists = Vec::from_iter(file.entries()?.into_iter().map(|(key, _)| key));
     lists.retain(|key| key.ends_with("_servers"));
@@ -23,15 +24,18 @@ pub(crate) fn read(file: Field<'_>) -> Result<Document, ParseError> {
         if !hosts.is_empty() {
             return Ok(Document::PdTopology(hosts));
         }
-    } else if lists.iter().any(|key| SECTIONS.iter().all(|section| section.1 != key)) {
+    } else if lists.iter().any(|key| SECTIONS.iter().all(|(_, section, ..)| section != key)) {
         let nearest = "echo 'tikv_servers: [{host: …}]' > scale-out.yml".to_owned();
         return Err(file.at.error(Problem::NotModelled(nearest)));
     }
+
     let mut nodes = Vec::new();
     for (engine, section, port, config, default_port) in SECTIONS {
         nodes.extend(file.get(section).list(|node| {
             let config = node.get(config);
             let address = format!("{}:{}", host(node)?, node.get(port).number_or(default_port)?);
+
+            // YAML can nest the key `server.labels.NAME` in three ways.
             let mut labels = config.get("server.labels").entries()?;
             labels.extend(config.get("server").get("labels").entries()?);
             labels.extend(config.entries()?.into_iter().filter_map(|(key, value)| {
@@ -42,6 +46,7 @@ pub(crate) fn read(file: Field<'_>) -> Result<Document, ParseError> {
             Ok(NewNode { engine, address, labels: labels.collect::<Result<_, ParseError>>()? })
         })?);
     }
+
     if nodes.is_empty() {
         Err(file.expected("expect-topology"))
     } else {
@@ -64,7 +69,7 @@ pub(crate) fn pd_text(hosts: &[String]) -> String {
     format!("pd_servers: [{}]", entries.join(", "))
 }
 
-/// The file in one line.
+/// Prints a topology of stores as YAML on one line, without default ports.
 pub(crate) fn text(nodes: &[NewNode]) -> String {
     let mut sections = Vec::new();
     for (engine, section, port_name, config, default_port) in SECTIONS {
@@ -87,6 +92,8 @@ pub(crate) fn text(nodes: &[NewNode]) -> String {
             sections.push(format!("{section}: [{}]", entries.join(", ")));
         }
     }
+
+    // On one line, a map with several keys needs braces.
     match sections.as_slice() {
         [only] => only.clone(),
         both => format!("{{{}}}", both.join(", ")),

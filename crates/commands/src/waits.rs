@@ -1,4 +1,4 @@
-//! What lets simulated time pass, and the conditions that a script can wait for.
+//! The `wait` command, which lets simulated time pass, and the conditions that it can wait for.
 
 use std::fmt;
 
@@ -10,11 +10,12 @@ use sim::{PdMemberId, StoreId};
 use crate::error::ParseError;
 use crate::measure::{Bound, Measure};
 use crate::menu::{Group, Menu, Offer, offer, until, when};
+use crate::pattern::Slot;
 use crate::request::Request;
 use crate::syntax::{Syntax, other};
 use crate::words::{List, Span, Words, table_name};
 
-#[rustfmt::skip] // A table; broken over lines it cannot be read as one.
+#[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
     other("wait", "SPAN", "command-wait", read),
     other("wait", "until recovery finished [for at most SPAN]", "wait-recovery-finished", read),
@@ -63,37 +64,38 @@ pub(crate) const SYNTAX: &[Syntax] = &[
 #[rustfmt::skip]
 pub(crate) const OFFERS: &[Offer] = &[
     offer(&[Menu::Cluster], Group::Wait, "command-wait", when::always,
-        |_| Some(Request::Wait(Wait::For(MINUTE)))).edit(1),
+        |_| Some(Request::Wait(Wait::For(MINUTE)))).edit(Slot::Span),
     offer(&[Menu::Pd], Group::Wait, "wait-recovery-finished", when::always,
         |_| until(Condition::RecoveryFinished)),
     offer(&[Menu::Pd], Group::Wait, "wait-recovery-failed", when::always,
         |_| until(Condition::RecoveryFailed)),
     offer(&[Menu::Table], Group::Wait, "wait-available", when::replica,
-        |at| until(Condition::Available(at.table()?))),
+        |ctx| until(Condition::Available(ctx.table()?))),
     offer(&[Menu::Table], Group::Wait, "wait-no-learners", when::always,
-        |at| until(Condition::NoLearners(at.table()?))),
+        |ctx| until(Condition::NoLearners(ctx.table()?))),
     offer(&[Menu::Table], Group::Wait, "wait-healthy", when::always,
-        |at| until(Condition::Healthy(at.table()?))),
+        |ctx| until(Condition::Healthy(ctx.table()?))),
     offer(&[Menu::Store], Group::Wait, "wait-disconnected", when::known,
-        |at| until(Condition::Disconnected(vec![at.store()?]))),
-    offer(&[Menu::Store], Group::Wait, "wait-store-state", when::known, |at| {
-        until(Condition::StoreIs { store: at.store()?, state: Some(StoreState::Tombstone) })
-    }).edit(5),
+        |ctx| until(Condition::Disconnected(vec![ctx.store()?]))),
+    offer(&[Menu::Store], Group::Wait, "wait-store-state", when::known, |ctx| {
+        until(Condition::StoreIs { store: ctx.store()?, state: Some(StoreState::Tombstone) })
+    }).edit(Slot::State),
     offer(&[Menu::Store], Group::Wait, "wait-blacklisted", when::always,
-        |at| until(Condition::Blacklisted { by: at.other()?, store: at.store()? })).edit(2),
+        |ctx| until(Condition::Blacklisted { by: ctx.other()?, store: ctx.store()? }))
+        .edit(Slot::Store),
     offer(&[Menu::Cluster], Group::Wait, "wait-tiup", when::always,
         |_| until(Condition::TiupFinished)),
     offer(&[Menu::Cluster], Group::Wait, "wait-led", when::always,
         |_| until(Condition::AllLed)),
     offer(&[Menu::Cluster], Group::Wait, "wait-dead-peers", when::always,
-        |_| until(Condition::DeadPeers { at_least: 1 })).edit(5),
+        |_| until(Condition::DeadPeers { at_least: 1 })).edit(Slot::Number),
     offer(&[Menu::Cluster], Group::Wait, "wait-resolves", when::always,
-        |_| until(Condition::FailedResolves { at_least: 100 })).edit(6),
+        |_| until(Condition::FailedResolves { at_least: 100 })).edit(Slot::Number),
     offer(&[Menu::Cluster], Group::Wait, "wait-loops", when::always,
-        |_| until(Condition::OrphanedResolveLoops { at_least: 1 })).edit(7),
+        |_| until(Condition::OrphanedResolveLoops { at_least: 1 })).edit(Slot::Number),
 ];
 
-/// A line that lets time pass in every world alike.
+/// A request that advances all compared clusters by the same time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Wait {
     /// `wait 60s`: this many milliseconds.
@@ -163,6 +165,7 @@ pub enum Condition {
     Within(Measure, Bound),
 }
 
+/// Parses the arguments of `wait`: a duration, or `until CONDITION [for at most SPAN]`.
 fn read(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let what = "expect-wait";
     if words.is_empty() {
@@ -310,6 +313,7 @@ fn recovery(words: &mut Words<'_>) -> Result<Condition, ParseError> {
     }
 }
 
+/// Parses `STORE is STATE`. The state `unknown` means that PD has no record of the store.
 fn store_is(words: &mut Words<'_>) -> Result<Condition, ParseError> {
     let store = words.store()?;
     words.keyword("is", "store 502 is Tombstone")?;

@@ -1,4 +1,7 @@
-//! A line cut into words that remember where they stood, and the small things words stand for.
+//! The tokenizer of the console. [`Words`] is a cursor over the words of a line, which keep their
+//! positions for errors. It parses common values: IDs, lists, durations ("spans") and sizes.
+//!
+//! A parameter `what` is the text key that describes the expected input in an error.
 
 use std::fmt;
 
@@ -16,21 +19,20 @@ use crate::{files, shell};
 /// The longest line, in characters.
 pub(crate) const LONGEST_LINE: usize = 20_000;
 
-/// Whether a character has no shape, or changes how its neighbours are laid out: a name with such a
-/// thing in it is not what it looks like.
+/// Whether a character is invisible or changes the layout of its neighbours, so that a name which
+/// contains it looks like another.
 pub fn is_invisible(c: char) -> bool {
-    let turns = matches!(c, '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}');
-    let hides = matches!(c, '\u{2060}'..='\u{206f}' | '\u{feff}' | '\u{fff9}'..='\u{fffb}');
+    let is_layout_mark = matches!(c, '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}');
+    let is_zero_width = matches!(c, '\u{2060}'..='\u{206f}' | '\u{feff}' | '\u{fff9}'..='\u{fffb}');
     let is_tag = matches!(c, '\u{61c}' | '\u{180e}' | '\u{e0000}'..='\u{e007f}');
-    c.is_control() || turns || hides || is_tag
+    c.is_control() || is_layout_mark || is_zero_width || is_tag
 }
 
 /// A word of a line, or of a definition that goes on over several lines.
 #[derive(Clone, Copy, Debug)]
 pub struct Word<'a> {
     pub text: &'a str,
-    /// From 1.
-    /// The line it stands in.
+    /// The number of its line, from 1.
     pub line: usize,
     /// In characters, from 1.
     pub column: usize,
@@ -52,13 +54,11 @@ impl Word<'_> {
         let is_quoted = |quote: &char| {
             1 < self.text.len() && self.text.starts_with(*quote) && self.text.ends_with(*quote)
         };
-        match ['"', '\''].iter().any(is_quoted) {
-            true => {
-                let text = &self.text[1..self.text.len() - 1];
-                Word { text, column: self.column + 1, ..self }
-            }
-            false => self,
+        if !['"', '\''].iter().any(is_quoted) {
+            return self;
         }
+        let text = &self.text[1..self.text.len() - 1];
+        Word { text, column: self.column + 1, ..self }
     }
 
     /// The error that something else should stand here.
@@ -79,7 +79,7 @@ pub struct Words<'a> {
 }
 
 impl<'a> Words<'a> {
-    /// That a line holds nothing that cannot be seen, and is not too long to be one.
+    /// Rejects a line that is too long or contains invisible characters.
     pub fn check(line: usize, text: &str) -> Result<(), ParseError> {
         for (index, c) in text.chars().enumerate() {
             let problem = if LONGEST_LINE <= index {
@@ -94,7 +94,7 @@ impl<'a> Words<'a> {
         Ok(())
     }
 
-    /// The words of one line, which is number `line`.
+    /// Splits `text` at whitespace. `line` is its line number.
     pub fn of(line: usize, text: &'a str) -> Words<'a> {
         let mut words = Words { words: Vec::new(), next: 0, text, end: (line, 1) };
         words.extend(line, text);
@@ -106,7 +106,7 @@ impl<'a> Words<'a> {
         self.words.iter_mut().for_each(|word| *word = word.unquoted());
     }
 
-    /// Leaves only the program's name of `sudo /usr/local/bin/pd-ctl`.
+    /// Reduces `sudo /usr/local/bin/pd-ctl` to the program's name.
     pub(crate) fn strip_path(&mut self) {
         if self.rest().nth(1).is_some_and(|word| !word.text.starts_with('-')) {
             self.skip("sudo");
@@ -122,39 +122,50 @@ impl<'a> Words<'a> {
         names: &[&str],
         what: &'static str,
     ) -> Result<(), ParseError> {
-        let mut kept = Vec::new();
+        let mut remaining = Vec::new();
         while let Some(word) = self.next() {
             match flags::split(word.text).filter(|(name, _)| names.contains(name)) {
+                // The value is the next word.
                 Some((_, "")) => _ = self.word(what)?,
                 Some(_) => {}
-                None => kept.push(word),
+                None => remaining.push(word),
             }
         }
-        (self.words, self.next) = (kept, 0);
+        (self.words, self.next) = (remaining, 0);
         Ok(())
     }
 
-    /// Reads all remaining words as a shell groups them: by quotation marks, and `<(echo …)`.
+    /// Consumes all remaining words, and groups them as a shell does: by quotation marks and
+    /// `<(echo …)`.
     pub(crate) fn arguments(&mut self) -> Vec<Argument> {
-        let left: Vec<usize> = self.rest().map(|word| word.column).collect();
+        let unread_columns: Vec<usize> = self.rest().map(|word| word.column).collect();
         self.next = self.words.len();
-        let (mut arguments, mut rest, mut column) = (Vec::<Argument>::new(), self.text, 1);
+
+        // Split the original line again, now with quoting, and keep what has not been consumed.
+        let mut arguments: Vec<Argument> = Vec::new();
+        let mut rest = self.text;
+        let mut column = 1;
         while let Some(next) = rest.chars().next() {
             let (text, length) = shell::word(rest);
-            // An unquoted word begins one column later.
-            if 0 < length && [column, column + 1].iter().any(|at| left.binary_search(at).is_ok()) {
+            // A word whose quotation marks were removed begins one column later.
+            let is_unread = [column, column + 1]
+                .iter()
+                .any(|start| unread_columns.binary_search(start).is_ok());
+            if length > 0 && is_unread {
                 match arguments.last_mut().filter(|last| last.text.ends_with(files::INLINE)) {
-                    Some(last) => last.text += &format!(" {text}"),
+                    Some(inline_file) => inline_file.text += &format!(" {text}"),
                     None => arguments.push(Argument { text, line: self.end.0, column }),
                 }
             }
-            let (read, more) = rest.split_at(length.max(next.len_utf8()));
-            (rest, column) = (more, column + read.chars().count());
+
+            let (consumed, remainder) = rest.split_at(length.max(next.len_utf8()));
+            rest = remainder;
+            column += consumed.chars().count();
         }
         arguments
     }
 
-    /// Goes on with the words of another line.
+    /// Appends the words of a continuation line.
     pub fn extend(&mut self, line: usize, text: &'a str) {
         let mut rest = text.trim_end();
         self.end = (line, rest.chars().count() + 1);
@@ -169,7 +180,7 @@ impl<'a> Words<'a> {
         }
     }
 
-    /// The next word, which stays.
+    /// The next word, without consuming it.
     pub fn peek(&self) -> Option<Word<'a>> {
         self.words.get(self.next).copied()
     }
@@ -189,11 +200,11 @@ impl<'a> Words<'a> {
         self.peek().is_none()
     }
 
-    /// Reads the next word if it is this one.
+    /// Consumes the next word if it is `text`, and returns whether it was.
     pub fn skip(&mut self, text: &str) -> bool {
-        let is_it = self.peek().is_some_and(|word| word.text == text);
-        self.next += usize::from(is_it);
-        is_it
+        let is_next = self.peek().is_some_and(|word| word.text == text);
+        self.next += usize::from(is_next);
+        is_next
     }
 
     /// The error that `problem` is after the last word.
@@ -209,12 +220,12 @@ impl<'a> Words<'a> {
         }
     }
 
-    /// The next word, whatever it is.
+    /// Consumes the next word, or fails at the end of the line.
     pub fn word(&mut self, what: &'static str) -> Result<Word<'a>, ParseError> {
         self.next().ok_or_else(|| self.expected(what))
     }
 
-    /// The next words, which have to be `text`, as they are in `example`.
+    /// Consumes the words of `text`, or fails with an error that shows `example`.
     pub fn keyword(&mut self, text: &str, example: &str) -> Result<(), ParseError> {
         for word in text.split(' ') {
             if !self.skip(word) {
@@ -225,12 +236,12 @@ impl<'a> Words<'a> {
         Ok(())
     }
 
-    /// The next word, which has to be `text`.
+    /// Consumes the next word, which must be `text`.
     pub fn demand(&mut self, text: &str, what: impl Into<Expected>) -> Result<(), ParseError> {
         if self.skip(text) { Ok(()) } else { Err(self.expected(what)) }
     }
 
-    /// That nothing is left.
+    /// Fails if any word is left.
     pub fn finish(&self) -> Result<(), ParseError> {
         if self.is_empty() { Ok(()) } else { Err(self.expected("expect-end")) }
     }
@@ -255,7 +266,7 @@ impl<'a> Words<'a> {
         number(word, word.text, what)
     }
 
-    /// The same, if a cluster can have so many: sums of such stay far from overflow.
+    /// Parses a whole number of at most `MAX_COUNT`, so that sums cannot overflow.
     pub fn quantity(&mut self, what: &'static str) -> Result<u64, ParseError> {
         let word = self.word(what)?;
         number_up_to(MAX_COUNT, word, word.text, what)
@@ -291,6 +302,8 @@ impl<'a> Words<'a> {
         })
     }
 
+    /// Parses the next word as a comma-separated list without duplicates. `read` parses an item,
+    /// and also returns its name for the error about a duplicate.
     fn list<T: PartialEq>(
         &mut self,
         what: &'static str,
@@ -330,13 +343,13 @@ impl<'a> Words<'a> {
     pub fn size(&mut self) -> Result<u64, ParseError> {
         let what = "expect-disk-size";
         let word = self.word(what)?;
-        let found =
+        let amount_and_unit =
             SIZE_UNITS.iter().find_map(|(name, mib)| Some((word.text.strip_suffix(name)?, mib)));
-        let (amount, unit) = found.ok_or_else(|| word.expected(what))?;
+        let (amount, unit) = amount_and_unit.ok_or_else(|| word.expected(what))?;
         Ok(number_up_to(MAX_COUNT / unit, word, amount, what)? * unit)
     }
 
-    /// The same, with `-` in front for what is below zero.
+    /// Parses a duration that may have a `-` in front, in milliseconds.
     pub fn signed_span(&mut self) -> Result<i64, ParseError> {
         let word = self.word(SPAN)?;
         let (sign, text) = match word.text.strip_prefix('-') {
@@ -348,10 +361,12 @@ impl<'a> Words<'a> {
     }
 }
 
+/// Parses `text`, which is `word` or a part of it, as a duration such as `1h30m`, in milliseconds.
 fn span_of(word: Word<'_>, text: &str) -> Result<u64, ParseError> {
     if text.is_empty() {
         return Err(word.expected(SPAN));
     }
+
     let mut rest = text;
     let mut total: u64 = 0;
     while !rest.is_empty() {
@@ -366,6 +381,7 @@ fn span_of(word: Word<'_>, text: &str) -> Result<u64, ParseError> {
             "d" => DAY,
             _ => return Err(word.expected(SPAN)),
         };
+
         total = digits(word, amount, SPAN)?
             .and_then(|amount| amount.checked_mul(in_ms))
             .and_then(|part| total.checked_add(part))
@@ -417,8 +433,8 @@ pub fn id(word: Word<'_>, text: &str, what: &'static str) -> Result<u64, ParseEr
 
 /// Whether a text is a name that TiDB reads without quotes: `pkg/parser/misc.go:isIdentChar`.
 pub(crate) fn is_name(text: &str) -> bool {
-    let may_stand = |c: char| c.is_ascii_alphanumeric() || c == '_' || c == '$' || !c.is_ascii();
-    !text.is_empty() && text.chars().all(may_stand)
+    let is_allowed = |c: char| c.is_ascii_alphanumeric() || c == '_' || c == '$' || !c.is_ascii();
+    !text.is_empty() && text.chars().all(is_allowed)
 }
 
 /// A word read as `db.name`; TiDB compares names without case.
@@ -431,7 +447,7 @@ pub fn table_name(word: Word<'_>) -> Result<String, ParseError> {
     }
 }
 
-/// A key in hexadecimal.
+/// Parses a key in hexadecimal. `None` unless the text is an even number of hex digits.
 pub fn hex(text: &str) -> Option<Key> {
     let digits: Option<Vec<u8>> =
         text.chars().map(|c| c.to_digit(16).and_then(|d| u8::try_from(d).ok())).collect();

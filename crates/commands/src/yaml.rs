@@ -11,30 +11,45 @@ const MAX_DEPTH: usize = 16;
 pub(crate) fn read(text: &str) -> Option<Value> {
     let lines = text.lines().map(|line| shell::split_at(line, '#').map_or(line, |(line, _)| line));
     let lines = lines.map(|line| (line.len() - line.trim_start().len(), line.trim()));
-    // The next line is the last one.
+    // A stack of each line's indentation and text, with the next line on top.
     let mut lines: Vec<_> = lines.filter(|(_, line)| !["", "---"].contains(line)).rev().collect();
-    block(&mut lines, 0).filter(|_| lines.is_empty())
+    let document = block(&mut lines, 0)?;
+    lines.is_empty().then_some(document)
 }
 
+/// Pops and parses the list, map or value that begins at the top of `lines`, a stack of
+/// indentations and texts. `depth` limits the recursion.
 fn block(lines: &mut Vec<(usize, &str)>, depth: usize) -> Option<Value> {
-    let (indent, first) = *lines.last().filter(|_| depth < MAX_DEPTH)?;
+    if depth >= MAX_DEPTH {
+        return None;
+    }
+    let (indent, first) = *lines.last()?;
+
     let is_item = |line: &str| line.starts_with("- ");
     if is_item(first) {
         let mut items = Vec::new();
-        while let Some((_, line)) = lines.pop_if(|(at, line)| *at == indent && is_item(line)) {
+        while let Some((_, line)) =
+            lines.pop_if(|(line_indent, line)| *line_indent == indent && is_item(line))
+        {
+            // Put the item back without its dash, indented to where its text begins.
             let item = line[1..].trim_start();
             lines.push((indent + line.len() - item.len(), item));
             items.push(block(lines, depth + 1)?);
         }
         return Some(items.into());
     }
+
     if first.starts_with(['{', '[']) || entry(first).is_none() {
-        return inline(lines.pop()?.1, depth);
+        let (_, line) = lines.pop()?;
+        return inline(line, depth);
     }
+
     let mut map = Map::new();
-    while let Some((_, line)) = lines.pop_if(|(at, _)| *at == indent) {
+    while let Some((_, line)) = lines.pop_if(|(line_indent, _)| *line_indent == indent) {
         let (key, value) = entry(line)?;
-        let is_inside = |(at, line): &(usize, &str)| indent < *at || indent == *at && is_item(line);
+        let is_inside = |(line_indent, line): &(usize, &str)| {
+            indent < *line_indent || indent == *line_indent && is_item(line)
+        };
         let value = match value.is_empty() && lines.last().is_some_and(is_inside) {
             true => block(lines, depth + 1)?,
             false => inline(value, depth)?,
@@ -44,6 +59,7 @@ fn block(lines: &mut Vec<(usize, &str)>, depth: usize) -> Option<Value> {
     Some(map.into())
 }
 
+/// Parses a value on one line: `[…]`, `{…}` or a scalar.
 fn inline(text: &str, depth: usize) -> Option<Value> {
     if MAX_DEPTH <= depth {
         return None;

@@ -1,4 +1,5 @@
-//! The files as a snapshot for the rules of the diagnosis. What they do not say stays unknown.
+//! Converts a snapshot of a real cluster into the [`Facts`] that the health rules read. Anything
+//! that the snapshot's files do not say stays unknown.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -14,136 +15,175 @@ use sim::region::{Peer, PeerRole, Region};
 use sim::sorted::{Order, SortedMap, SortedSet};
 use sim::store::{Engine, StoreStatus};
 use sim::tidb::PROGRESS_FULL;
-use sim::{PeerId, Release, ScheduleConfig, TableId};
+use sim::{PeerId, Release, ScheduleConfig, StoreId, TableId};
 
 use crate::Progress;
 use crate::recovery::tables::TableIds;
 use cluster_files::{Problem, Snapshot, Store};
 
 /// The facts that the rules read.
-pub fn of(input: &Snapshot) -> Facts<'_> {
-    let has_answers = !input.stores.is_empty() || !input.regions.is_empty();
-    let tables = table_facts(input);
-    // While every store is silent, no heartbeat stands for the present.
-    let is_any_up = input.stores.values().any(|store| store.status == Some(StoreStatus::Up));
-    let heartbeats = input.stores.values().filter_map(|store| store.last_heartbeat);
-    let latest = if is_any_up { heartbeats.max() } else { None };
-    let has_sightings = input.logs_read > 0 || !input.sightings.is_empty();
+pub fn of(snapshot: &Snapshot) -> Facts<'_> {
+    let has_answers = !snapshot.stores.is_empty() || !snapshot.regions.is_empty();
+    let tables = table_facts(snapshot);
+    // The latest heartbeat stands for the present, unless every store is silent.
+    let is_any_up = snapshot.stores.values().any(|store| store.status == Some(StoreStatus::Up));
+    let heartbeats = snapshot.stores.values().filter_map(|store| store.last_heartbeat);
+    let latest_heartbeat = if is_any_up { heartbeats.max() } else { None };
+    let has_sightings = snapshot.logs_read > 0 || !snapshot.sightings.is_empty();
+
     Facts {
-        // A release that is too old for the table has at most what the oldest one there has.
-        knobs: input.version().map(|_| input.release().unwrap_or(Release::V5_0_0Rc).knobs()),
-        now_ms: input.now_ms,
+        // A release too old to be known is treated like the oldest known one.
+        knobs: snapshot.version().map(|_| snapshot.release().unwrap_or(Release::V5_0_0Rc).knobs()),
+        now_ms: snapshot.now_ms,
         is_pd_serving: has_answers.then_some(true),
         is_pd_handing_over: false,
-        pd_members: pd_members(input),
+        pd_members: pd_members(snapshot),
         // Only a PD with a leader lists its members without their health.
-        has_pd_leader: input.shows_pd_leader || input.pd_members.is_empty(),
-        is_pd_new: is_pd_new(input),
-        stores: input.stores.iter().map(|(id, it)| (*id, store_facts(input, it, latest))).collect(),
-        knows_stores: !input.problems.iter().any(Problem::hides_stores),
-        knows_tombstones: input.has_tombstones,
-        node_states: input.nodes.values().copied().collect(),
-        regions: region_facts(input),
-        knows_regions: input.is_complete(),
-        has_only_gaps: !input.is_complete() && input.problems.iter().all(is_gap_or_harmless),
-        peers: peer_facts(input),
-        knows_tiflash: input.has_all_rules
-            || input.has_tiflash_replicas && !has_unexplained_learners(input, &tables),
-        rules: Cow::Owned(rule_set(input, &tables)),
-        knows_rules: knows_rules(input),
-        definitions: input.definitions(tables.iter().map(|table| table.id)),
+        has_pd_leader: snapshot.shows_pd_leader || snapshot.pd_members.is_empty(),
+        is_pd_new: is_pd_new(snapshot),
+        stores: snapshot
+            .stores
+            .iter()
+            .map(|(id, store)| (*id, store_facts(snapshot, store, latest_heartbeat)))
+            .collect(),
+        knows_stores: !snapshot.problems.iter().any(Problem::hides_stores),
+        knows_tombstones: snapshot.has_tombstones,
+        node_states: snapshot.nodes.values().copied().collect(),
+        regions: region_facts(snapshot),
+        knows_regions: snapshot.is_complete(),
+        has_only_gaps: !snapshot.is_complete() && snapshot.problems.iter().all(is_gap_or_harmless),
+        peers: peer_facts(snapshot),
+        knows_tiflash: snapshot.has_all_rules
+            || snapshot.has_tiflash_replicas && !has_unexplained_learners(snapshot, &tables),
+        rules: Cow::Owned(rule_set(snapshot, &tables)),
+        knows_rules: knows_rules(snapshot),
+        definitions: snapshot.definitions(tables.iter().map(|table| table.id)),
         tables,
-        max_replicas: input.config.max_replicas,
-        is_isolation_ignored: is_isolation_ignored(input),
-        scheduling: scheduling(input),
-        recovery: Progress::facts(input),
+        max_replicas: snapshot.config.max_replicas,
+        is_isolation_ignored: is_isolation_ignored(snapshot),
+        scheduling: scheduling(snapshot),
+        recovery: Progress::facts(snapshot),
         cuts: SortedSet::new(),
         lookups: Vec::new(),
-        sightings: has_sightings.then_some(&input.sightings),
-        knows_logs: input.logs_read > 0,
+        sightings: has_sightings.then_some(&snapshot.sightings),
+        knows_logs: snapshot.logs_read > 0,
     }
 }
 
-fn pd_members(input: &Snapshot) -> Option<(usize, usize)> {
-    let unstarted = input.unstarted_pd_members.len();
-    if !input.pd_members.is_empty() {
-        let up = input.pd_members.values().filter(|is_up| **is_up).count();
-        return Some((up, input.pd_members.len() + unstarted));
+/// The Regions that have a peer on any of the `stores`.
+pub(crate) fn regions_on<'a>(
+    facts: &'a Facts<'a>,
+    stores: &'a [StoreId],
+) -> impl Iterator<Item = &'a RegionFacts<'a>> {
+    facts
+        .regions
+        .iter()
+        .filter(|facts| facts.region.peers.iter().any(|peer| stores.contains(&peer.store)))
+}
+
+/// How many of PD's members are up, and how many there are; `None` if the files do not tell.
+fn pd_members(snapshot: &Snapshot) -> Option<(usize, usize)> {
+    let unstarted = snapshot.unstarted_pd_members.len();
+    if !snapshot.pd_members.is_empty() {
+        let up = snapshot.pd_members.values().filter(|is_up| **is_up).count();
+        return Some((up, snapshot.pd_members.len() + unstarted));
     }
     // Without their health, only a member that never started is known to be down.
-    let listed = input.listed_pd_members.len();
+    let listed = snapshot.listed_pd_members.len();
     (unstarted > 0).then_some((listed, listed + unstarted))
 }
 
 /// Before 6.5.6, 7.1.2 and 7.4, PD does not copy the setting into the default rule (pd#7121).
-fn is_isolation_ignored(input: &Snapshot) -> bool {
-    input.config.has_placement_rules != Some(false)
-        && input.config.isolation_level.as_ref().is_some_and(|level| !level.is_empty())
-        && input.rules.iter().any(|rule| rule.is_default() && rule.isolation_level.is_empty())
+fn is_isolation_ignored(snapshot: &Snapshot) -> bool {
+    snapshot.config.has_placement_rules != Some(false)
+        && snapshot.config.isolation_level.as_ref().is_some_and(|level| !level.is_empty())
+        && snapshot.rules.iter().any(|rule| rule.is_default() && rule.isolation_level.is_empty())
 }
 
-fn is_pd_new(input: &Snapshot) -> bool {
-    input.problems.iter().any(|problem| matches!(problem, Problem::NewLeader { .. }))
+fn is_pd_new(snapshot: &Snapshot) -> bool {
+    snapshot.problems.iter().any(|problem| matches!(problem, Problem::NewLeader { .. }))
 }
 
-/// Whether a Region has a TiFlash learner that none of its tables is known to want. TiDB leaves out
-/// the tables that the user may not see, without a word. TiDB: `dataForTableTiFlashReplica`.
-fn has_unexplained_learners(input: &Snapshot, tables: &[TableFacts]) -> bool {
+/// Whether a Region has a TiFlash learner that none of its tables is known to want. Then the list
+/// of TiFlash replicas is incomplete: TiDB silently omits the tables that the user may not see.
+/// TiDB: `dataForTableTiFlashReplica`.
+fn has_unexplained_learners(snapshot: &Snapshot, tables: &[TableFacts]) -> bool {
     let is_on_tiflash = |peer: &Peer| {
-        let store = input.stores.get(&peer.store);
-        store.is_some_and(|it| {
-            it.meta.engine == Engine::TiFlash && it.status == Some(StoreStatus::Up)
+        let store = snapshot.stores.get(&peer.store);
+        store.is_some_and(|store| {
+            store.meta.engine == Engine::TiFlash && store.status == Some(StoreStatus::Up)
         })
     };
     let is_wanted = |region: &Region| {
-        let from = &tables[tables.partition_point(|table| table.end <= region.start)..];
-        let mut own = from.iter().take_while(|it| region.end.is_empty() || it.start < region.end);
-        own.any(|table| table.tiflash_replicas.is_some())
+        let from_start = &tables[tables.partition_point(|table| table.end <= region.start)..];
+        let mut overlapping =
+            from_start.iter().take_while(|table| region.end.is_empty() || table.start < region.end);
+        overlapping.any(|table| table.tiflash_replicas.is_some())
     };
-    // The rows of a partitioned table are under IDs that `tiflash_replica` does not list.
-    let is_placed = |id: &TableId| {
-        input.with_ranges().binary_search_by(|it| it.start.cmp(&input.table_prefix(*id))).is_ok()
+
+    // The rows of a partitioned table are under IDs that `tiflash_replica` does not list. So
+    // conclude nothing unless a Region starts at each listed table.
+    let starts_a_region = |id: &TableId| {
+        snapshot
+            .with_ranges()
+            .binary_search_by(|region| region.start.cmp(&snapshot.table_prefix(*id)))
+            .is_ok()
     };
-    input.tiflash_replicas.keys().all(is_placed)
-        && input.with_ranges().iter().any(|it| it.peers.iter().any(is_on_tiflash) && !is_wanted(it))
+    snapshot.tiflash_replicas.keys().all(starts_a_region)
+        && snapshot
+            .with_ranges()
+            .iter()
+            .any(|region| region.peers.iter().any(is_on_tiflash) && !is_wanted(region))
 }
 
 /// PD's `low-space-ratio` in thousandths, or else its default.
-pub(crate) fn low_space_ratio(input: &Snapshot) -> u64 {
-    input.config.low_space_ratio.unwrap_or(ScheduleConfig::default().low_space_ratio)
+pub(crate) fn low_space_ratio(snapshot: &Snapshot) -> u64 {
+    snapshot.config.low_space_ratio.unwrap_or(ScheduleConfig::default().low_space_ratio)
 }
 
 /// With placement rules switched off, the replication settings are the only rule.
-fn knows_rules(input: &Snapshot) -> bool {
-    input.has_all_rules || input.config.has_placement_rules == Some(false)
+fn knows_rules(snapshot: &Snapshot) -> bool {
+    snapshot.has_all_rules || snapshot.config.has_placement_rules == Some(false)
 }
 
-fn store_facts<'a>(input: &Snapshot, store: &'a Store, latest: Option<u64>) -> StoreFacts<'a> {
+/// The facts about one store. Its silence is measured up to `latest_heartbeat`, the newest of all
+/// stores.
+fn store_facts<'a>(
+    snapshot: &Snapshot,
+    store: &'a Store,
+    latest_heartbeat: Option<u64>,
+) -> StoreFacts<'a> {
     let is_heard = match store.status {
         Some(StoreStatus::Up) => Some(true),
         Some(StoreStatus::Disconnected | StoreStatus::Down) => Some(false),
-        Some(StoreStatus::Offline) => input.is_heard(store),
+        Some(StoreStatus::Offline) => snapshot.is_heard(store),
         Some(StoreStatus::Tombstone) | None => None,
     };
+
     let space = |disk: DiskSpace| {
         // PD makes an exception for a store with few Regions. That must not be assumed.
         let regions = || store.region_count.unwrap_or(u64::MAX);
-        let is_low = is_low_space(disk, low_space_ratio(input), regions);
-        // The default reserve of 5 GiB would take most of so small a disk, so it has been lowered.
+        let is_low = is_low_space(disk, low_space_ratio(snapshot), regions);
+        // TiKV's default reserve of 5 GiB would take most of so small a disk, so assume that it was
+        // lowered, as long as over 5% are free.
         if disk.capacity_mib <= 10 * GIB && 20 * disk.available_mib > disk.capacity_mib {
             return if is_low { Space::Low } else { Space::Enough };
         }
         Space::of(disk, store.meta.engine, is_low)
     };
-    let is_past_ratio = |disk| is_low_space(disk, low_space_ratio(input), || u64::MAX);
-    let heartbeat = store.last_heartbeat.filter(|at| *at > 0);
+
+    let is_past_ratio = |disk| is_low_space(disk, low_space_ratio(snapshot), || u64::MAX);
+    let heartbeat = store.last_heartbeat.filter(|ms| *ms > 0);
     StoreFacts {
         meta: &store.meta,
         version: Some(store.version.as_str()).filter(|version| !version.is_empty()),
         is_compute: store.is_compute,
         record: store.status.map_or(Record::Unknown, Record::Status),
         is_heard,
-        silent_ms: latest.zip(heartbeat).map(|(now, at)| now - at).filter(|ms| *ms > 0),
+        silent_ms: latest_heartbeat
+            .zip(heartbeat)
+            .map(|(now, last)| now - last)
+            .filter(|ms| *ms > 0),
         started_ms: store.started_ms,
         is_destroyed: store.is_destroyed,
         process: None,
@@ -154,96 +194,125 @@ fn store_facts<'a>(input: &Snapshot, store: &'a Store, latest: Option<u64>) -> S
     }
 }
 
-fn region_facts(input: &Snapshot) -> Vec<RegionFacts<'_>> {
-    let (with_ranges, is_pd_new) = (input.with_ranges().len(), is_pd_new(input));
-    let has_marks = !input.problems.iter().any(|it| matches!(it, Problem::NoMarks { .. }));
-    let regions = input.regions.iter().enumerate().map(|(at, region)| {
-        let has_range = at < with_ranges;
-        let leader = match input.leaders.get(&region.id).and_then(|peer| region.peer(*peer)) {
+/// The facts about each Region. One without a leader counts as unreported only if the files would
+/// have shown its leader.
+fn region_facts(snapshot: &Snapshot) -> Vec<RegionFacts<'_>> {
+    // The Regions with a known key range come first.
+    let with_ranges = snapshot.with_ranges().len();
+    let is_pd_new = is_pd_new(snapshot);
+    let has_peer_status =
+        !snapshot.problems.iter().any(|problem| matches!(problem, Problem::NoMarks { .. }));
+    let regions = snapshot.regions.iter().enumerate().map(|(index, region)| {
+        let has_range = index < with_ranges;
+        let leader = match snapshot.leaders.get(&region.id).and_then(|peer| region.peer(*peer)) {
             Some(leader) => Leader::Reported(leader.store),
-            None if has_range && has_marks && !is_pd_new => Leader::Unreported,
+            None if has_range && has_peer_status && !is_pd_new => Leader::Unreported,
             None => Leader::Unknown,
         };
-        let has_operator = input.operators.as_ref().is_some_and(|all| all.contains_key(&region.id));
+        let has_operator =
+            snapshot.operators.as_ref().is_some_and(|all| all.contains_key(&region.id));
         RegionFacts { region, has_range, leader, in_pd: None, has_operator, operator: None }
     });
     regions.collect()
 }
 
-fn peer_facts(input: &Snapshot) -> SortedMap<PeerId, PeerFacts> {
+/// The facts about the peers that are down, pending or witnesses.
+fn peer_facts(snapshot: &Snapshot) -> SortedMap<PeerId, PeerFacts> {
     let mut peers: BTreeMap<PeerId, PeerFacts> = BTreeMap::new();
-    for peer in &input.down_peers {
-        let seconds = input.down_seconds.get(peer).copied().unwrap_or(0);
+    for peer in &snapshot.down_peers {
+        let seconds = snapshot.down_seconds.get(peer).copied().unwrap_or(0);
         peers.entry(*peer).or_default().down_s = Some(seconds);
     }
-    input.pending_peers.iter().for_each(|peer| peers.entry(*peer).or_default().is_pending = true);
-    if !input.pending_peers.is_empty() {
-        for region in input.regions.iter().filter(|region| has_just_split(input, region)) {
+    for peer in &snapshot.pending_peers {
+        peers.entry(*peer).or_default().is_pending = true;
+    }
+
+    // Right after a split, followers are reported as pending although they are not behind.
+    if !snapshot.pending_peers.is_empty() {
+        for region in snapshot.regions.iter().filter(|region| has_just_split(snapshot, region)) {
             for peer in &region.peers {
-                peers.entry(peer.id).and_modify(|marks| marks.is_pending = false);
+                peers.entry(peer.id).and_modify(|facts| facts.is_pending = false);
             }
         }
     }
-    input.witnesses.iter().for_each(|peer| peers.entry(*peer).or_default().is_witness = true);
+
+    for peer in &snapshot.witnesses {
+        peers.entry(*peer).or_default().is_witness = true;
+    }
     peers.into_iter().collect()
 }
 
-/// Whether every follower is pending. A leader compacts only committed entries, which some follower
-/// has, so that is the first heartbeat after a split. TiKV: `peer.rs:collect_pending_peers`.
-fn has_just_split(input: &Snapshot, region: &Region) -> bool {
-    let Some(leader) = input.leaders.get(&region.id) else { return false };
+/// Whether every follower is pending, as in the first heartbeat after a split. It cannot happen
+/// otherwise: a leader compacts only committed entries, which some follower has. TiKV:
+/// `peer.rs:collect_pending_peers`.
+fn has_just_split(snapshot: &Snapshot, region: &Region) -> bool {
+    let Some(leader) = snapshot.leaders.get(&region.id) else { return false };
     let others = || region.peers.iter().filter(|peer| peer.id != *leader);
     others().filter(|peer| peer.role == PeerRole::Voter).count() > 1
-        && others()
-            .all(|it| input.pending_peers.contains(&it.id) && !input.down_peers.contains(&it.id))
+        && others().all(|peer| {
+            snapshot.pending_peers.contains(&peer.id) && !snapshot.down_peers.contains(&peer.id)
+        })
 }
 
-fn table_facts(input: &Snapshot) -> Vec<TableFacts> {
-    let mut ids = TableIds::of(input).into_ids();
-    ids.extend(input.tiflash_replicas.keys());
+/// The facts about every table that the files mention, in key order.
+fn table_facts(snapshot: &Snapshot) -> Vec<TableFacts> {
+    let mut ids = TableIds::of(snapshot).into_ids();
+    ids.extend(snapshot.tiflash_replicas.keys());
     ids.order();
     ids.dedup();
-    // TiDB shows the progress of a partitioned table under an ID that has no keys.
-    let progress = input.tiflash_progress.iter();
-    let by_name =
-        BTreeMap::from_iter(progress.filter_map(|(id, it)| Some((input.whole_table(*id)?, it))));
+
+    // TiDB shows the progress of a partitioned table under an ID that has no keys, so its
+    // partitions find it by the table's name.
+    let progress = snapshot.tiflash_progress.iter();
+    let by_name = BTreeMap::from_iter(
+        progress.filter_map(|(id, progress)| Some((snapshot.whole_table(*id)?, progress))),
+    );
     let table = |id: TableId| {
-        let progress = input.tiflash_progress.get(&id);
-        let progress = progress.or_else(|| by_name.get(input.whole_table(id)?).copied());
+        let progress = snapshot.tiflash_progress.get(&id);
+        let progress = progress.or_else(|| by_name.get(snapshot.whole_table(id)?).copied());
         TableFacts {
             id,
-            start: input.table_prefix(id),
-            rows: input.record_prefix(id),
-            end: input.table_prefix(TableId(id.0.wrapping_add(1))),
-            tiflash_replicas: input.tiflash_replicas.get(&id).copied(),
-            is_tiflash_ready: progress.map(|it| it.is_available && it.progress_bp >= PROGRESS_FULL),
+            start: snapshot.table_prefix(id),
+            rows: snapshot.record_prefix(id),
+            end: snapshot.table_prefix(TableId(id.0.wrapping_add(1))),
+            tiflash_replicas: snapshot.tiflash_replicas.get(&id).copied(),
+            is_tiflash_ready: progress
+                .map(|progress| progress.is_available && progress.progress_bp >= PROGRESS_FULL),
         }
     };
+
     let mut tables: Vec<TableFacts> = ids.into_iter().map(table).collect();
     tables.retain(|table| table.start < table.end);
     tables.order_by(|a, b| a.start.cmp(&b.start));
     tables
 }
 
-/// The rules that were given. If these are not all, the default rule and those that TiDB writes
-/// for TiFlash replicas are added.
-fn rule_set(input: &Snapshot, tables: &[TableFacts]) -> RuleSet {
-    let mut rules = input.rules.clone();
-    if input.has_all_rules {
+/// The placement rules in the files. If those are incomplete, adds the default rule and the rules
+/// that TiDB writes for TiFlash replicas.
+fn rule_set(snapshot: &Snapshot, tables: &[TableFacts]) -> RuleSet {
+    let mut rules = snapshot.rules.clone();
+    if snapshot.has_all_rules {
         return RuleSet::new(rules);
     }
+
     if !rules.iter().any(Rule::is_default) {
         rules.push(Rule {
-            location_labels: input.config.location_labels.clone().unwrap_or_default(),
-            isolation_level: input.config.isolation_level.clone().unwrap_or_default(),
-            ..Rule::default_of(input.config.max_replicas.unwrap_or_else(|| input.max_replicas()))
+            location_labels: snapshot.config.location_labels.clone().unwrap_or_default(),
+            isolation_level: snapshot.config.isolation_level.clone().unwrap_or_default(),
+            ..Rule::default_of(
+                snapshot.config.max_replicas.unwrap_or_else(|| snapshot.max_replicas()),
+            )
         });
     }
-    let given: SortedSet<_> = input.rules.iter().map(|rule| rule.id.as_str()).collect();
+
+    let given: SortedSet<_> = snapshot.rules.iter().map(|rule| rule.id.as_str()).collect();
     for table in tables {
         let Some(count @ 1..) = table.tiflash_replicas else { continue };
-        let (start, end) = (table.rows.clone(), table.end.clone());
-        let rule = Rule { start, end, ..Rule::tiflash(table.id, count, None) };
+        let rule = Rule {
+            start: table.rows.clone(),
+            end: table.end.clone(),
+            ..Rule::tiflash(table.id, count, None)
+        };
         if !given.contains(rule.id.as_str()) {
             rules.push(rule);
         }
@@ -251,17 +320,21 @@ fn rule_set(input: &Snapshot, tables: &[TableFacts]) -> RuleSet {
     RuleSet::new(rules)
 }
 
-fn scheduling(input: &Snapshot) -> Scheduling {
-    let listed =
-        input.schedulers.as_ref().map(|all| all.iter().any(|it| it.starts_with("evict-leader")));
-    let configured = input.evicted.as_ref().map(|stores| !stores.is_empty());
+/// The limits and schedulers that can hold PD back.
+fn scheduling(snapshot: &Snapshot) -> Scheduling {
+    // Either the list of schedulers or the scheduler's own configuration can show an eviction.
+    let is_eviction_listed = snapshot
+        .schedulers
+        .as_ref()
+        .map(|names| names.iter().any(|name| name.starts_with("evict-leader")));
+    let is_eviction_configured = snapshot.evicted.as_ref().map(|stores| !stores.is_empty());
     Scheduling {
-        leader_limit: input.config.leader_schedule_limit,
-        region_limit: input.config.region_schedule_limit,
-        replica_limit: input.config.replica_schedule_limit,
-        is_halted: input.config.is_halted,
-        evicts: listed.max(configured),
-        evicted: input.evicted.iter().flatten().copied().collect(),
+        leader_limit: snapshot.config.leader_schedule_limit,
+        region_limit: snapshot.config.region_schedule_limit,
+        replica_limit: snapshot.config.replica_schedule_limit,
+        is_halted: snapshot.config.is_halted,
+        evicts: is_eviction_listed.max(is_eviction_configured),
+        evicted: snapshot.evicted.iter().flatten().copied().collect(),
     }
 }
 

@@ -1,14 +1,16 @@
 //! Says what is wrong with a cluster, what cures it, and whether a command is safe.
 //!
-//! The input is a [`cluster_files::Snapshot`]. [`facts`] hands it to the rules of
-//! [`sim::health`], and [`findings`] gives each of their results its evidence, its causes and
-//! its cures, whose steps are in [`cure`]. [`recovery`] says what `unsafe remove-failed-stores`
-//! would do, and [`before`] whether a command is safe. A [`Report`] holds it all.
-//! [`simulated`] gives a simulated cluster the same cures.
+//! Start at [`Report::new`].
+//! The input is a [`cluster_files::Snapshot`]: the parsed files of a real cluster. [`facts`] hands
+//! it to the rules of [`sim::health`], and [`findings`] gives each of their results its evidence,
+//! its causes and its cures, whose steps are in [`cure`]. [`recovery`] predicts the effect of
+//! `unsafe remove-failed-stores`, and [`before`] says whether a command is safe. A [`Report`] holds
+//! it all. [`simulated`] gives a simulated cluster the same cures.
 
 pub mod words;
 pub mod facts;
 mod releases;
+pub mod setup;
 pub mod cure;
 pub mod recovery;
 pub mod findings;

@@ -10,9 +10,10 @@ pub(crate) const LATEST: Release = Release::V8_5_8;
 
 /// The releases that a plan is made for: the cluster's own, if it is known, and the latest.
 pub fn releases(snapshot: &Snapshot) -> Vec<Release> {
-    let release = snapshot.release();
-    let latest = Some(LATEST).filter(|latest| Some(*latest) != release);
-    release.into_iter().chain(latest).collect()
+    match snapshot.release() {
+        Some(current) if current != LATEST => vec![current, LATEST],
+        Some(_) | None => vec![LATEST],
+    }
 }
 
 /// Why the recovery cannot be simulated on a release; `None` if it can.

@@ -1,4 +1,4 @@
-//! Findings, issues, and the stages and obstacles of a recovery, in words.
+//! The translated texts for findings, health issues, and the stages and obstacles of a recovery.
 
 use sim::event::RecoveryStage;
 use sim::health::recovery::Obstacle;
@@ -6,7 +6,7 @@ use sim::health::{Code, HealthIssue};
 use sim::region::{Peer, RegionEpoch};
 use text::{Lang, list, text};
 
-/// A kind of finding, as a clause without a full stop.
+/// The name of a kind of finding, as a clause without a full stop.
 pub fn name(code: Code, lang: Lang) -> &'static str {
     lang.text(code.name_key())
 }
@@ -39,7 +39,7 @@ pub fn obstacle(obstacle: &Obstacle, lang: Lang) -> String {
     }
 }
 
-/// An issue in one sentence.
+/// Describes a health issue in one sentence.
 pub fn issue_words(issue: &HealthIssue, lang: Lang) -> String {
     match issue {
         HealthIssue::PdSilent => lang.text("issue-pd-silent").to_owned(),
@@ -93,7 +93,7 @@ fn member(region: sim::RegionId, peer: Peer, lang: Lang) -> String {
     text!(lang, "issue-member", region, peer = id, store, role = role.name())
 }
 
-/// What unsafe recovery does in a stage, to follow its name.
+/// Describes a stage of unsafe recovery, in words that follow the recovery's name in a sentence.
 pub fn stage(stage: RecoveryStage, lang: Lang) -> &'static str {
     lang.text(match stage {
         RecoveryStage::Idle => "recovery-idle",

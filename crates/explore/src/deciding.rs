@@ -1,4 +1,5 @@
-//! Tells a difference from luck, and finds the behaviors that decide it.
+//! Checks with several seeds whether two releases really differ in a fact (one statement about how
+//! a run ends), and finds the release behaviors that cause the difference.
 
 use sim::Release;
 use sim::release::Knob;
@@ -9,74 +10,82 @@ use crate::plays::Plays;
 use crate::rerun::Playable;
 use crate::{Fact, Host};
 
-/// The seeds with which a difference is checked, the run's own among them.
+/// The number of seeds with which a difference is checked, including the run's own.
 pub(crate) const SEEDS: usize = 5;
 
 impl<P: Playable> Plays<'_, P> {
-    /// The number of seeds with which a release ends with a fact.
+    /// Counts the seeds with which the run ends with `fact` in `release`.
     pub(crate) fn count(&self, fact: &Fact, release: Release, host: &impl Host) -> Count {
-        let turns = Vec::from_iter(0..SEEDS as u64);
-        let have = host.map(&turns, |turn| self.outcome(release.knobs(), *turn).has(fact));
-        Count(have.into_iter().filter(|has| *has).count())
+        let seed_indexes: Vec<_> = (0..SEEDS as u64).collect();
+        let results = host
+            .map(&seed_indexes, |seed_index| self.outcome(release.knobs(), *seed_index).has(fact));
+        Count(results.into_iter().filter(|has_fact| *has_fact).count())
     }
 
-    /// The behaviors of `to` that change a fact of `from`. The releases must differ in that fact.
+    /// Finds the behaviors that explain why `fact` differs between the releases `from` and `to`, by
+    /// playing `from` with some behaviors switched to those of `to`.
     pub(crate) fn deciding(
         &self,
         fact: &Fact,
         [from, to]: [Release; 2],
         host: &impl Host,
     ) -> Behaviors {
-        let (own, other) = (from.knobs(), to.knobs());
-        let switched = |knobs: &[Knob]| {
-            knobs.iter().fold(own, |switched, knob| knob.set(switched, knob.get(&other)))
+        let from_knobs = from.knobs();
+        let to_knobs = to.knobs();
+        let with_switched = |behaviors: &[Knob]| {
+            let switch = |knobs, behavior: &Knob| behavior.set(knobs, behavior.get(&to_knobs));
+            behaviors.iter().fold(from_knobs, switch)
         };
-        let mut knobs = Knob::ALL.to_vec();
-        knobs.retain(|knob| knob.get(&own) != knob.get(&other));
-        let has = |knobs, turn| self.outcome(knobs, turn).has(fact);
-        let (wanted, before) = (has(other, 0), has(own, 1));
+        let mut candidates = Knob::ALL.to_vec();
+        candidates.retain(|behavior| behavior.get(&from_knobs) != behavior.get(&to_knobs));
 
-        // One at a time. A behavior that only shifts the timing changes one seed, and not another.
-        let is_enough = |knob: &Knob| {
-            let alone = switched(&[*knob]);
-            has(alone, 0) == wanted && (before == wanted || has(alone, 1) == wanted)
+        let has_fact = |knobs, seed_index| self.outcome(knobs, seed_index).has(fact);
+        let target = has_fact(to_knobs, 0);
+        let is_second_seed_useless = has_fact(from_knobs, 1) == target;
+
+        // Try each behavior alone. A second seed rules out behaviors that only shift the timing.
+        let is_sufficient = |behavior: &Knob| {
+            let knobs = with_switched(&[*behavior]);
+            has_fact(knobs, 0) == target && (is_second_seed_useless || has_fact(knobs, 1) == target)
         };
-        let mut each = Vec::new();
-        for (knob, is_enough) in knobs.iter().zip(host.map(&knobs, is_enough)) {
-            if is_enough {
-                each.push(*knob);
+        let mut sufficient = Vec::new();
+        for (behavior, suffices) in candidates.iter().zip(host.map(&candidates, is_sufficient)) {
+            if suffices {
+                sufficient.push(*behavior);
             }
         }
-        if !each.is_empty() {
-            return Behaviors { knobs: each, are_together: false };
+        if !sufficient.is_empty() {
+            return Behaviors { knobs: sufficient, are_together: false };
         }
 
-        // None is enough, so switch them all, and take back each that is not needed.
-        for knob in knobs.clone() {
-            let rest = Vec::from_iter(knobs.iter().copied().filter(|other| *other != knob));
-            if has(switched(&rest), 0) == wanted {
-                knobs = rest;
+        // No single behavior is enough, so switch them all, and drop each one that is not needed.
+        for behavior in candidates.clone() {
+            let rest: Vec<_> =
+                candidates.iter().copied().filter(|other| *other != behavior).collect();
+            if has_fact(with_switched(&rest), 0) == target {
+                candidates = rest;
             }
         }
-        Behaviors { are_together: 1 < knobs.len(), knobs }
+        Behaviors { are_together: candidates.len() > 1, knobs: candidates }
     }
 }
 
-/// In how many of [`SEEDS`] plays a release has a fact.
+/// The number of seeds, out of [`SEEDS`], with which a release ends with a fact.
 #[derive(Clone, Copy)]
 pub(crate) struct Count(usize);
 
 impl Count {
+    /// Whether some seeds produce the fact and others do not.
     pub(crate) fn is_mixed(self) -> bool {
-        0 < self.0 && self.0 < SEEDS
+        self.0 > 0 && self.0 < SEEDS
     }
 
     pub(crate) fn is_majority(self) -> bool {
-        SEEDS < 2 * self.0
+        2 * self.0 > SEEDS
     }
 
-    /// Whether this release has the fact and the other does not, beyond luck: one of them ends
-    /// alike with every seed, and most seeds tell them apart.
+    /// Whether this release has the fact and the other does not, beyond chance: one of them ends
+    /// the same way with every seed, and the counts differ by more than half of the seeds.
     pub(crate) fn exceeds(self, other: Count) -> bool {
         let is_steady = !self.is_mixed() || !other.is_mixed();
         is_steady && Count(self.0.saturating_sub(other.0)).is_majority()
@@ -88,28 +97,29 @@ impl Count {
 pub struct Behaviors {
     /// The behaviors, in the order of the lab's list.
     pub knobs: Vec<Knob>,
-    /// Whether only all of them together decide it. Otherwise each is enough.
+    /// Whether the behaviors only decide it together. Otherwise each one is enough.
     pub are_together: bool,
 }
 
 impl Behaviors {
-    /// For each, what it is about and how it changes, with its pull request.
+    /// For each behavior, a line that says how it changes between two releases, and names the pull
+    /// request if it is known.
     pub fn changes(&self, from: Release, to: Release, lang: Lang) -> Vec<String> {
-        let change = |knob: &Knob| {
-            let values = knob::values(*knob, lang);
-            let [before, after] = [from, to].map(|it| values[knob.get(&it.knobs())].label);
-            let behavior = knob::question(*knob, lang);
-            let change = text!(lang, "behavior-change", behavior, before, after);
-            let [own, other] = [from, to].map(|it| knob.get(&it.knobs()));
-            match knob::pull_request(*knob, own, other) {
-                Some((source, value)) if value == other => {
+        let describe = |behavior: &Knob| {
+            let values = knob::values(*behavior, lang);
+            let [from_value, to_value] = [from, to].map(|release| behavior.get(&release.knobs()));
+            let [before, after] = [from_value, to_value].map(|value| values[value].label);
+            let question = knob::question(*behavior, lang);
+            let change = text!(lang, "behavior-change", behavior = question, before, after);
+            match knob::pull_request(*behavior, from_value, to_value) {
+                Some((source, value_with_pr)) if value_with_pr == to_value => {
                     text!(lang, "behavior-with", change, source)
                 }
                 Some((source, _)) => text!(lang, "behavior-without", change, source),
                 None => change,
             }
         };
-        self.knobs.iter().map(change).collect()
+        self.knobs.iter().map(describe).collect()
     }
 
     /// The pull request that only one of two releases has for a behavior, if that is known.
@@ -118,13 +128,14 @@ impl Behaviors {
         Some(source)
     }
 
-    /// The pull requests by which a later release has got these behaviors.
+    /// The pull requests that brought these behaviors into `to`. Empty unless `to` is the newer.
     pub fn fixes(&self, from: Release, to: Release) -> Vec<&'static str> {
         let mut fixes = Vec::new();
-        for knob in &self.knobs {
-            let [own, other] = [from, to].map(|it| knob.get(&it.knobs()));
-            if let Some((source, value)) = knob::pull_request(*knob, own, other)
-                && value == other
+        for behavior in &self.knobs {
+            let [from_value, to_value] = [from, to].map(|release| behavior.get(&release.knobs()));
+            if let Some((source, value_with_pr)) =
+                knob::pull_request(*behavior, from_value, to_value)
+                && value_with_pr == to_value
                 && from < to
             {
                 fixes.push(source);

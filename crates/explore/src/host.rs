@@ -1,10 +1,11 @@
-//! The services of the program or the worker in which an exploration runs.
+//! What a comparison or a search needs from the program or web worker that runs it: threads, a
+//! signal to stop, and a way to show progress.
 
 use text::{Lang, roughly, text};
 
 use crate::script::Action;
 
-/// Cores, a clock and a screen. No result depends on them, except for where a search stops.
+/// The environment of a comparison or a search. It affects no result, except where a search stops.
 pub trait Host: Sync {
     /// The results of `work` for all jobs, in the order of the jobs.
     fn map<J: Sync, R: Send>(&self, jobs: &[J], work: impl Fn(&J) -> R + Sync) -> Vec<R> {
@@ -16,11 +17,11 @@ pub trait Host: Sync {
         false
     }
 
-    /// Is told how far the work is.
+    /// Called whenever a piece of work is done.
     fn show(&self, _progress: Progress<'_>) {}
 }
 
-/// A host without threads, a limit or a screen.
+/// A host that uses one thread, never stops a search, and shows no progress.
 pub struct OneCore;
 
 impl Host for OneCore {}
@@ -35,15 +36,15 @@ pub enum Progress<'a> {
         /// Whether it ended as the search wants.
         is_hit: bool,
     },
-    /// A hit was confirmed, or has just become shorter.
+    /// A sequence that ends as wanted was confirmed by other seeds, or has just become shorter.
     Shrinking(&'a [Action]),
 }
 
-/// How far a comparison of releases is.
+/// The progress of a comparison of releases.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Played {
     pub stage: Stage,
-    /// The plays of this stage that are done, of so many.
+    /// The number of finished plays in this stage.
     pub done: usize,
     pub of: usize,
 }
@@ -56,21 +57,23 @@ pub enum Stage {
     Seeds,
 }
 
-/// A shorter wait needs no estimate, and gives a poor one.
+/// The time left is only estimated after this long. An earlier estimate would be poor.
 const ESTIMATE_AFTER_MS: u64 = 2_000;
 
 impl Played {
-    /// The count, and the time that is left at the pace of the `waited_ms` since the start.
+    /// The count of finished plays, and the time left, extrapolated from the `waited_ms` so far.
     pub fn text(self, waited_ms: u64, lang: Lang) -> String {
         let Played { stage, done, of } = self;
-        let (count, earlier) = match stage {
+        let (count, earlier_plays) = match stage {
             Stage::Releases => (text!(lang, "releases-played", done, of), 0),
             Stage::Seeds => (text!(lang, "releases-checked", done, of), sim::Release::ALL.len()),
         };
-        let left_ms = waited_ms * (of - done) as u64 / (earlier + done).max(1) as u64;
+
+        let left_ms = waited_ms * (of - done) as u64 / (earlier_plays + done).max(1) as u64;
         if waited_ms < ESTIMATE_AFTER_MS || left_ms < sim::ids::SECOND {
             return count;
         }
+
         let left = roughly(left_ms);
         match stage {
             Stage::Releases => text!(lang, "releases-then-seeds", count, left),

@@ -1,9 +1,12 @@
 //! Questions that take many runs: how does a run end in every release ([`Comparison`]), and which
 //! run ends differently in two ([`Search`])?
 //!
-//! Both reduce a run to its [`Outcome`], tell a difference from luck by other seeds, and find the
-//! deciding behavior by switching behaviors. The random sweep of `sim-checks` shares the generator
-//! of runs ([`script`]) and the way to shorten them ([`shrink`]).
+//! Both reduce a run to its [`Outcome`], repeat it with other seeds to rule out chance, and find
+//! the deciding release behavior by switching behaviors one at a time. The random sweep of
+//! `sim-checks` shares the generator of runs ([`script`]) and the shrinker ([`shrink`]).
+//!
+//! Start with `outcome.rs`, which defines how a run can end, and then read `comparison` or
+//! `search`. A [`Host`] supplies the threads, and shows the progress.
 
 mod comparison;
 mod deciding;

@@ -1,4 +1,5 @@
-//! How a run ends, in the terms that an operator cares about. IDs and times are no part of it.
+//! How a run ends, in the terms that an operator cares about. An outcome is a set of *facts*, such
+//! as "table t is unavailable". It leaves out IDs and times, so that releases can be compared.
 
 use commands::{Condition, has_rows, holds};
 use sim::ids::{MINUTE, SECOND};
@@ -19,18 +20,18 @@ pub enum Aspect {
     /// Unsafe recovery neither finishes nor fails.
     RecoveryStuck,
     RecoveryFailed,
-    /// A table lacks TiFlash replicas that it asks for.
+    /// A table has fewer TiFlash replicas than configured.
     TiflashMissing,
     /// A store stays Offline.
     StuckStore,
     /// A member on a running store stays behind its leader's log.
     LaggingMembers,
-    /// Regions list members that cannot answer. The subject is a store that runs without its
-    /// replica; members on stores that are stopped or removed have none.
+    /// Regions list members that cannot answer. If a running store lacks its replica, the fact's
+    /// subject is that store. For members on stopped or removed stores, the subject is empty.
     DeadMembers,
     /// Lookups of store addresses keep failing.
     Lookups,
-    /// A command was refused. Unlike the others, that need not be a harm.
+    /// A command was refused. Unlike the other kinds, this is not necessarily a harm.
     Refused,
 }
 
@@ -101,7 +102,7 @@ impl Aspect {
     }
 }
 
-/// One thing that is so at the end of a run.
+/// One statement that is true at the end of a run.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Fact {
     pub aspect: Aspect,
@@ -110,26 +111,26 @@ pub struct Fact {
 }
 
 impl Fact {
-    /// Whether it is bad in itself.
+    /// Whether the fact is bad in itself.
     pub fn is_harm(&self) -> bool {
         self.aspect != Aspect::Refused
     }
 
-    /// A clause that states it.
+    /// A clause that states the fact.
     pub fn text(&self, lang: Lang) -> String {
         Fact::texts([self], lang).concat()
     }
 
-    /// One clause for each aspect among sorted facts.
+    /// One clause for each kind of harm, listing all its subjects. `facts` must be sorted.
     pub fn texts<'a>(facts: impl IntoIterator<Item = &'a Fact>, lang: Lang) -> Vec<String> {
         let facts = Vec::from_iter(facts);
-        let clause = |alike: &[&Fact]| {
-            lang.format(alike[0].text_key(), &[("subject", &Fact::subjects(alike, lang))])
+        let clause = |same_kind: &[&Fact]| {
+            lang.format(same_kind[0].text_key(), &[("subject", &Fact::subjects(same_kind, lang))])
         };
-        facts.chunk_by(|one, next| one.text_key() == next.text_key()).map(clause).collect()
+        facts.chunk_by(|fact, next| fact.text_key() == next.text_key()).map(clause).collect()
     }
 
-    /// "a, b and c", or the first two and the number of the others.
+    /// The facts' subjects as "a, b and c", or the first two and the number of the others.
     pub(crate) fn subjects(facts: &[&Fact], lang: Lang) -> String {
         let names = Vec::from_iter(facts.iter().map(|fact| fact.subject.clone()));
         match &names[..] {
@@ -161,7 +162,7 @@ impl Fact {
 /// The end of a run in one release.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// The run was played, and these facts last.
+    /// The run was played to its end, and these facts persisted.
     Ends(SortedSet<Fact>),
     /// The release lacks this command of the run, or RegionScope does not simulate it there.
     NotApplicable(String),
@@ -181,10 +182,10 @@ impl Outcome {
     }
 }
 
-/// The time between two looks at a cluster that settles.
+/// The time between two samples of a cluster that is settling.
 const LOOK_EVERY_MS: u64 = 30 * SECOND;
 
-/// The looks in a row that have to agree. They span a minute, in which each Region reports once.
+/// The consecutive samples that must agree. They span a minute, in which each Region reports once.
 const STEADY_LOOKS: usize = 3;
 
 /// The longest time that a cluster gets to settle, unless a recovery is under way. It covers the
@@ -197,13 +198,14 @@ const RECOVERY_OVERDUE_MS: u64 = 2 * MINUTE;
 /// A recovery is also stuck if it still runs so long after the run, whatever its `--timeout`.
 const LONGEST_RECOVERY_MS: u64 = 60 * MINUTE;
 
-/// Looks at a cluster until it has settled, so that a release that is merely slower ends alike.
+/// Samples a cluster until its harms stop changing, so that a release that is merely slower gets
+/// the same outcome.
 pub(crate) struct Settling {
     began: Millis,
     deadline: Millis,
     failed_resolves: u64,
     last: SortedSet<Fact>,
-    /// The facts that both of the last two looks have found.
+    /// The facts present in both of the last two samples.
     lasting: SortedSet<Fact>,
     steady_looks: usize,
 }
@@ -214,19 +216,28 @@ impl Settling {
         let failed_resolves = cluster.failed_resolves();
         let began = cluster.now();
         let deadline = began.after(LONGEST_SETTLING_MS);
-        let (last, lasting) = Default::default();
-        Settling { began, deadline, failed_resolves, last, lasting, steady_looks: 0 }
+        Settling {
+            began,
+            deadline,
+            failed_resolves,
+            last: SortedSet::new(),
+            lasting: SortedSet::new(),
+            steady_looks: 0,
+        }
     }
 
-    /// The moment of the next look; `None` once the cluster has settled.
+    /// The time of the next sample; `None` once the cluster has settled or the deadline has passed.
     pub(crate) fn next(&self, now: Millis) -> Option<Millis> {
         (self.steady_looks < STEADY_LOOKS && now < self.deadline).then(|| now.after(LOOK_EVERY_MS))
     }
 
+    /// Records the cluster's current harms, and counts for how many samples they have been steady.
     pub(crate) fn look(&mut self, cluster: &Cluster) {
-        let before = std::mem::replace(&mut self.failed_resolves, cluster.failed_resolves());
-        let facts = facts(cluster, before < self.failed_resolves);
-        // An operator may be the repair of what is wrong now.
+        let have_lookups_failed = cluster.failed_resolves() > self.failed_resolves;
+        self.failed_resolves = cluster.failed_resolves();
+        let facts = facts(cluster, have_lookups_failed);
+
+        // A running PD operator may be about to repair the harm.
         let is_repairing = !facts.is_empty() && cluster.pd().operators().next().is_some();
         let is_busy = is_repairing || is_recovering(cluster) || cluster.tiup().is_busy();
         self.steady_looks = if facts == self.last && !is_busy { self.steady_looks + 1 } else { 1 };
@@ -251,52 +262,58 @@ fn is_recovering(cluster: &Cluster) -> bool {
     cluster.pd().recovery().stage().is_running()
 }
 
-/// The harms of the present moment, by the conditions that scenario files have for them.
+/// The harms that the cluster has right now. Where possible, they are tested with the conditions
+/// of scenario files.
 fn facts(cluster: &Cluster, have_lookups_failed: bool) -> SortedSet<Fact> {
     let mut facts = SortedSet::new();
-    let mut note = |aspect, subject: &str, is_so| {
-        if is_so {
+    let mut add_if = |aspect, subject: &str, is_present| {
+        if is_present {
             facts.insert(Fact { aspect, subject: subject.to_owned() });
         }
     };
+
     let stats = cluster.client_stats();
     for table in cluster.tidb().tables() {
         let name = &table.name;
-        note(Aspect::LostWrites, name, 0 < stats.lost_in(table.id));
-        note(Aspect::Unavailable, name, !holds(&Condition::Writable(name.clone()), cluster));
+        add_if(Aspect::LostWrites, name, 0 < stats.lost_in(table.id));
+        add_if(Aspect::Unavailable, name, !holds(&Condition::Writable(name.clone()), cluster));
         let is_missing = table.awaits_tiflash() || lacks_live_learners(cluster, table);
-        note(Aspect::TiflashMissing, name, is_missing);
+        add_if(Aspect::TiflashMissing, name, is_missing);
     }
+
     let pd = cluster.pd();
-    note(Aspect::RecoveryStuck, "", is_recovering(cluster));
-    note(Aspect::RecoveryFailed, "", holds(&Condition::RecoveryFailed, cluster));
-    note(Aspect::StuckStore, "", pd.stores().values().any(|it| it.state == StoreState::Offline));
+    add_if(Aspect::RecoveryStuck, "", is_recovering(cluster));
+    add_if(Aspect::RecoveryFailed, "", holds(&Condition::RecoveryFailed, cluster));
+    let has_offline_store = pd.stores().values().any(|store| store.state == StoreState::Offline);
+    add_if(Aspect::StuckStore, "", has_offline_store);
     let is_lagging = pd.regions().any(|info| {
         info.pending_peers.iter().any(|peer| cluster.dead_reason(info.region.id, *peer).is_none())
     });
-    note(Aspect::LaggingMembers, "", is_lagging);
+    add_if(Aspect::LaggingMembers, "", is_lagging);
+
     if holds(&Condition::DeadPeers { at_least: 1 }, cluster) {
         let dead = cluster.dead_peers();
         let (destroyed, lost): (Vec<_>, Vec<_>) =
             dead.iter().partition(|(_, _, reason)| *reason == DeadReason::NoPeerOnStore);
         for (_, peer, _) in &destroyed {
-            note(Aspect::DeadMembers, &peer.store.to_string(), true);
+            add_if(Aspect::DeadMembers, &peer.store.to_string(), true);
         }
         // The condition also counts the members of a Region whose stores have all stopped.
-        note(Aspect::DeadMembers, "", !lost.is_empty() || destroyed.is_empty());
+        add_if(Aspect::DeadMembers, "", !lost.is_empty() || destroyed.is_empty());
     }
-    note(Aspect::Lookups, "", have_lookups_failed);
+
+    add_if(Aspect::Lookups, "", have_lookups_failed);
     facts
 }
 
-/// Whether a Region of the table has fewer TiFlash replicas that can answer than it asks for. In
-/// some releases `PROGRESS` also counts dead ones, and a release that hides a loss is no better.
+/// Whether a Region of the table has fewer live TiFlash replicas than configured. In some releases
+/// `PROGRESS` also counts dead ones, and a release that hides a loss must not look better.
 fn lacks_live_learners(cluster: &Cluster, table: &Table) -> bool {
     let pd = cluster.pd();
     let mut regions = pd.regions().map(|info| &info.region);
     regions.any(|region| {
         let is_live = |peer: &&Peer| {
-            pd.stores().get(&peer.store).is_some_and(|it| it.meta.engine == Engine::TiFlash)
+            pd.stores().get(&peer.store).is_some_and(|store| store.meta.engine == Engine::TiFlash)
                 && cluster.dead_reason(region.id, **peer).is_none()
         };
         let live = region.peers.iter().filter(is_live).count() as u64;

@@ -1,8 +1,8 @@
-//! Plays each different run once.
+//! Caches the outcomes of a run, so that releases that behave the same in it share one simulation.
 //!
-//! A play tells with which other knobs it would have gone the same way, and serves all of them.
-//! Those that differ anywhere are played from the start: raft-rs cannot clone a node, so a copy
-//! from before the difference would cost as much as playing up to it.
+//! Each simulation reports all the knob settings with which it would have gone the same way. Any
+//! other setting is simulated from the start: raft-rs cannot clone a node, so a copy from before
+//! the first difference would cost as much as simulating up to it.
 
 use std::sync::{Mutex, MutexGuard};
 
@@ -11,10 +11,10 @@ use sim::Knobs;
 use crate::Outcome;
 use crate::rerun::{Play, Playable};
 
-/// The plays of a run so far. Threads share them, and no outcome depends on which came first.
+/// The outcomes of one run so far. Threads share the cache, and their order affects no outcome.
 pub(crate) struct Plays<'a, P> {
     run: &'a P,
-    /// Each with the turn of its seed.
+    /// Each result with the index of its seed.
     known: Mutex<Vec<(u64, Play)>>,
 }
 
@@ -23,15 +23,18 @@ impl<'a, P: Playable> Plays<'a, P> {
         Plays { run, known: Mutex::default() }
     }
 
-    /// The outcome with these behaviors. `turn` 0 has the run's own seed, and each other another.
-    pub(crate) fn outcome(&self, knobs: Knobs, turn: u64) -> Outcome {
-        let serves = |(own, play): &&(u64, Play)| *own == turn && play.alike.contains(&knobs);
-        if let Some((_, play)) = self.known().iter().find(serves) {
-            return play.outcome.clone();
+    /// The outcome with these behaviors, simulated unless it is cached. `seed_index` 0 is the run's
+    /// own seed.
+    pub(crate) fn outcome(&self, knobs: Knobs, seed_index: u64) -> Outcome {
+        let is_match =
+            |(index, result): &&(u64, Play)| *index == seed_index && result.alike.contains(&knobs);
+        if let Some((_, result)) = self.known().iter().find(is_match) {
+            return result.outcome.clone();
         }
-        let play = self.run.play(knobs, turn);
-        let outcome = play.outcome.clone();
-        self.known().push((turn, play));
+
+        let result = self.run.play(knobs, seed_index);
+        let outcome = result.outcome.clone();
+        self.known().push((seed_index, result));
         outcome
     }
 

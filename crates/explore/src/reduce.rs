@@ -1,4 +1,5 @@
-//! Makes a large cluster small enough to be tried a thousand times.
+//! Reduces a large cluster to one Region of each kind, so that a search can simulate it a thousand
+//! times. Regions are of one kind if their peers have the same roles on comparable stores.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,71 +12,53 @@ use sim::{PeerId, RegionId, Setup, TableId};
 /// A cluster with more Regions is too slow to search unless it is reduced.
 pub(crate) const MOST_REGIONS: usize = 60;
 
-/// The rows from one Region of a reduced table to its next.
+/// The number of rows in each Region of a reduced table.
 const ROWS: u64 = 1_000;
 
 /// The kind of a Region: the TiFlash replicas of its table, and the kinds of its members.
 type Kind<'a> = (u64, Vec<Member<'a>>);
 
-/// A member's role, whether its store has lost it, and that store's engine, state and zone.
+/// A peer's role, whether it is a tombstone on its store, and that store's engine, state and zone.
 type Member<'a> = (PeerRole, bool, Option<(Engine, StoreState, Option<&'a String>)>);
 
-/// The cluster with all its stores, one Region of each kind, and the tables of those Regions. Also
-/// returns the number of kinds. Regions of one kind differ only in which stores of a zone they are
-/// on, and a search tries the failure of a Region's own stores anyway.
+/// Returns the cluster with all its stores, one Region of each kind and those Regions' tables, and
+/// the number of kinds. Little is lost: Regions of one kind differ only in which stores of a zone
+/// they are on, and a search tries the failure of a Region's own stores anyway.
 pub(crate) fn reduce(setup: &Setup) -> (Setup, usize) {
     let stores = BTreeMap::from_iter(setup.stores.iter().map(|store| (store.meta.id, store)));
     let tables = BTreeMap::from_iter(setup.tables.iter().map(|table| (table.id, table)));
-    let rows_of = |region: &RegionSetup| {
+    let table_with_rows_in = |region: &RegionSetup| {
         let table = region.region.start.table().and_then(|id| tables.get(&id))?;
         let end = &region.region.end;
-        (*end == Key::default() || Key::record_prefix(table.id) < *end).then_some(*table)
+        let has_rows = *end == Key::default() || *end > Key::record_prefix(table.id);
+        has_rows.then_some(*table)
     };
     let kind = |setup: &RegionSetup| -> Kind<'_> {
         let mut members = Vec::from_iter(setup.region.peers.iter().map(|peer| {
             let store = stores.get(&peer.store);
-            let store = store.map(|it| (it.meta.engine, it.state, it.meta.labels.get("zone")));
+            let store =
+                store.map(|store| (store.meta.engine, store.state, store.meta.labels.get("zone")));
             (peer.role, setup.tombstones.contains_key(&peer.store), store)
         }));
         members.order();
-        (rows_of(setup).map_or(0, |table| table.tiflash_replicas), members)
+        (table_with_rows_in(setup).map_or(0, |table| table.tiflash_replicas), members)
     };
 
     // Regions with rows come first, because only a table can be unavailable.
     let mut kinds = BTreeSet::new();
     let mut by_table: BTreeMap<TableId, Vec<&RegionSetup>> = BTreeMap::new();
     for region in &setup.regions {
-        if let Some(table) = rows_of(region)
+        if let Some(table) = table_with_rows_in(region)
             && kinds.insert(kind(region))
         {
             by_table.entry(table.id).or_default().push(region);
         }
     }
-    let mut others = Vec::from_iter(setup.regions.iter().filter(|it| kinds.insert(kind(it))));
-    let Some(model) = by_table.values().flatten().chain(&others).next().copied() else {
+    let without_rows: Vec<_> =
+        setup.regions.iter().filter(|region| kinds.insert(kind(region))).collect();
+    let Some(layout) = lay_out(setup, &by_table, &without_rows) else {
         return (setup.clone(), 0);
     };
-
-    // The chosen Regions get new ranges, and the gaps between their tables are filled.
-    let ids = setup.regions.iter().flat_map(|it| it.region.peers.iter().map(|peer| peer.id.0));
-    let last_id = ids.chain(setup.regions.iter().map(|it| it.region.id.0)).max().unwrap_or(0);
-    let mut layout = Layout { regions: Vec::new(), covered: Key::default(), last_id };
-    for (table, chosen) in &by_table {
-        layout.fill(model, Key::record_prefix(*table));
-        for (row, region) in (1..).zip(chosen) {
-            let is_last = row == chosen.len() as u64;
-            let past = Key::table_prefix(TableId(table.0 + 1));
-            layout.add(
-                (*region).clone(),
-                if is_last { past } else { Key::record(*table, row * ROWS) },
-            );
-        }
-    }
-    let past = by_table.keys().last().map_or(0, |table| table.0) + 2;
-    for (id, region) in (past..).zip(others.drain(..)) {
-        layout.add(region.clone(), Key::table_prefix(TableId(id)));
-    }
-    layout.fill(model, Key::default());
 
     let tables = by_table.keys().map(|id| tables[id].clone()).collect();
     let reduced = Setup {
@@ -89,7 +72,39 @@ pub(crate) fn reduce(setup: &Setup) -> (Setup, usize) {
     (reduced, kinds.len())
 }
 
-/// Regions one after the other, so that every key has one.
+/// Gives the chosen Regions new key ranges, and fills the gaps between their tables. Returns `None`
+/// if no Region was chosen.
+fn lay_out(
+    setup: &Setup,
+    by_table: &BTreeMap<TableId, Vec<&RegionSetup>>,
+    without_rows: &[&RegionSetup],
+) -> Option<Layout> {
+    let template = *by_table.values().flatten().chain(without_rows).next()?;
+    let regions = || setup.regions.iter().map(|region_setup| &region_setup.region);
+    let peer_ids = regions().flat_map(|region| region.peers.iter().map(|peer| peer.id.0));
+    let last_id = peer_ids.chain(regions().map(|region| region.id.0)).max().unwrap_or(0);
+    let mut layout = Layout { regions: Vec::new(), covered: Key::default(), last_id };
+
+    for (table, chosen) in by_table {
+        layout.fill(template, Key::record_prefix(*table));
+        for (number, region) in (1..).zip(chosen) {
+            let is_last = number == chosen.len() as u64;
+            let table_end = Key::table_prefix(TableId(table.0 + 1));
+            let end = if is_last { table_end } else { Key::record(*table, number * ROWS) };
+            layout.add((*region).clone(), end);
+        }
+    }
+
+    // Regions without rows go after the last table.
+    let first_end_id = by_table.keys().last().map_or(0, |table| table.0) + 2;
+    for (id, region) in (first_end_id..).zip(without_rows) {
+        layout.add((*region).clone(), Key::table_prefix(TableId(id)));
+    }
+    layout.fill(template, Key::default());
+    Some(layout)
+}
+
+/// Builds a list of adjacent Regions that covers the key space without gaps.
 struct Layout {
     regions: Vec<RegionSetup>,
     covered: Key,
@@ -103,9 +118,9 @@ impl Layout {
         self.regions.push(setup);
     }
 
-    /// Adds a Region without rows, on the voters' stores of another.
-    fn fill(&mut self, model: &RegionSetup, end: Key) {
-        let mut setup = model.clone();
+    /// Appends a Region without rows that ends at `end`, on the same stores as `template`'s voters.
+    fn fill(&mut self, template: &RegionSetup, end: Key) {
+        let mut setup = template.clone();
         setup.region.peers.retain(|peer| peer.role != PeerRole::Learner);
         (setup.tombstones, setup.missing, setup.ahead) = Default::default();
         setup.region.id = RegionId(self.last_id + 1);

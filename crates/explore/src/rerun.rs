@@ -1,4 +1,4 @@
-//! A run that can be played with any behaviors and any seed.
+//! Plays a run again with any release behaviors (`Knobs`) and any seed, and returns its outcome.
 
 use scenario::{Record, Replay, Request, Run, Saved, Scenario, Wait};
 use sim::config_fault::ConfigFault;
@@ -8,16 +8,16 @@ use crate::outcome::Settling;
 use crate::script::Action;
 use crate::{Aspect, Fact, Outcome};
 
-/// Something that happens to a cluster, whatever its release.
+/// A run that can be simulated in any release.
 pub(crate) trait Playable: Sync {
-    /// Plays it from the start. `turn` 0 has the run's own seed, and each other another.
-    fn play(&self, knobs: Knobs, turn: u64) -> Play;
+    /// Plays the run from the start. `seed_index` 0 is the run's own seed.
+    fn play(&self, knobs: Knobs, seed_index: u64) -> Play;
 }
 
-/// How a run has ended with some knobs.
+/// The result of playing a run with one setting of the knobs.
 pub(crate) struct Play {
     pub(crate) outcome: Outcome,
-    /// All knobs with which it ends in this very state.
+    /// All settings of the knobs with which the run ends in exactly the same state.
     pub(crate) alike: AlikeKnobs,
     #[cfg(test)]
     pub(crate) fingerprint: u64,
@@ -38,12 +38,12 @@ impl Play {
 pub struct Rerun {
     scenario: Scenario,
     record: Record,
-    /// Whether it lasts until every wait of the scenario has ended.
+    /// Whether the run continues until every wait of the scenario has ended.
     awaits_script: bool,
 }
 
 impl Rerun {
-    /// Takes what was done in the first cluster of a run. A run that has not begun takes all steps.
+    /// Repeats what was done to the first cluster of a run, or all steps if the run has not begun.
     pub fn of(saved: Saved) -> Rerun {
         let Saved { scenario, mut record, .. } = saved;
         let awaits_script = record.begin_all(&scenario);
@@ -51,15 +51,16 @@ impl Rerun {
         Rerun { scenario, record, awaits_script }
     }
 
-    /// Takes all steps of a story, which shows nothing of the time between the last and its `end`.
+    /// Plays all steps of a story, but not the idle time between the last step and its `end`.
     pub fn of_story(story: &Scenario) -> Rerun {
         let mut saved = Saved::opening(Scenario { end: Millis::ZERO, ..story.clone() });
         // An act of the tour opens after its first step, which would count as a run that has begun.
-        (saved.record.inputs, saved.record.until) = (Vec::new(), Millis::ZERO);
+        saved.record.inputs = Vec::new();
+        saved.record.until = Millis::ZERO;
         Rerun::of(saved)
     }
 
-    /// The simulated time that each release takes at least.
+    /// The minimum simulated time that the run takes in each release.
     pub fn length(&self) -> Millis {
         let mut waited = Millis::ZERO;
         if self.awaits_script {
@@ -80,13 +81,13 @@ impl Rerun {
 }
 
 impl Playable for Rerun {
-    fn play(&self, knobs: Knobs, turn: u64) -> Play {
-        let seed = self.record.seed.wrapping_add(turn);
+    fn play(&self, knobs: Knobs, seed_index: u64) -> Play {
+        let seed = self.record.seed.wrapping_add(seed_index);
         let record = Record { seed, worlds: vec![(None, knobs)], ..self.record.clone() };
         let begun = Replay::begin(self.scenario.clone(), record);
         let (mut run, mut replay) = begun.expect("a run that was opened can be replayed");
         while let Some(until) = replay.next(&mut run) {
-            // A release that lacks a command need not wait for what cannot come of it.
+            // Advance a minute at a time, to stop early if the release lacks a command.
             run.advance(until.min(run.now().after(sim::ids::MINUTE)));
             if let Some(command) = lacked_command(&run) {
                 return Play::of(&run.worlds()[0].cluster, Outcome::NotApplicable(command));
@@ -96,6 +97,7 @@ impl Playable for Rerun {
             run.finish_script();
         }
 
+        // Let the cluster settle, so that only lasting harms count.
         let mut settling = Settling::begin(&run.worlds()[0].cluster);
         while let Some(until) = settling.next(run.now()) {
             run.advance(until);
@@ -107,12 +109,13 @@ impl Playable for Rerun {
         if let Some(command) = lacked_command(&run) {
             return Play::of(&run.worlds()[0].cluster, Outcome::NotApplicable(command));
         }
+
         let mut facts = settling.finish();
         for (request, _) in refusals(&run) {
             facts.insert(Fact { aspect: Aspect::Refused, subject: request.to_string() });
         }
-        // Nobody need have written to a Region for its rows to be lost. A search leaves this out,
-        // since the `expect` lines of a finding cannot state it.
+        // A Region that was recreated empty has lost its rows, even if nobody wrote to it during
+        // the run. A search leaves this out, since a finding's `expect` lines cannot state it.
         let cluster = &run.worlds()[0].cluster;
         for table in cluster.tidb().tables() {
             if 0 < cluster.client_stats().created_empty_in(table.id) {
@@ -146,25 +149,27 @@ fn is_lacking(refusal: &Refusal) -> bool {
     )
 }
 
-/// A sequence of a search. It is played on a bare cluster, which is quicker than a run.
+/// A sequence of actions that a search tries. It is played on a bare cluster, which is quicker
+/// than a `Run`.
 pub(crate) struct Sequence<'a> {
     pub(crate) setup: &'a Setup,
     pub(crate) seed: u64,
-    /// The actions before those that are tried.
+    /// The actions that set the cluster up and let it warm up.
     pub(crate) prelude: &'a [Action],
     pub(crate) actions: &'a [Action],
 }
 
 impl Playable for Sequence<'_> {
-    /// Refusals count by their effects only, since a random command is often refused.
-    fn play(&self, knobs: Knobs, turn: u64) -> Play {
-        let cluster = Cluster::new(self.setup, knobs, self.seed.wrapping_add(turn));
+    /// A refusal is not itself part of the outcome here, since random commands are often refused.
+    fn play(&self, knobs: Knobs, seed_index: u64) -> Play {
+        let cluster = Cluster::new(self.setup, knobs, self.seed.wrapping_add(seed_index));
         let mut cluster = cluster.expect("the search has checked its cluster");
         for action in self.prelude.iter().chain(self.actions) {
             if action.apply(&mut cluster).is_err_and(|refusal| is_lacking(&refusal)) {
                 return Play::of(&cluster, Outcome::NotApplicable(action.to_string()));
             }
         }
+
         let mut settling = Settling::begin(&cluster);
         while let Some(until) = settling.next(cluster.now()) {
             cluster.advance(until);

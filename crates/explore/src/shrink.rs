@@ -1,4 +1,4 @@
-//! Ways to make a sequence smaller.
+//! Ways to make a sequence of actions smaller, while it still shows the same failure.
 
 use sim::command::MachineCommand;
 use sim::fault::{Links, Node};
@@ -6,26 +6,26 @@ use sim::{Command, PdCommand, StoreId};
 
 use crate::script::Action;
 
-/// Leaves out items as long as `stays` holds of the rest, by delta debugging (Zeller, Hildebrandt
-/// 2002): first large parts of the sequence, then ever smaller ones.
-pub fn leave_out<T: Clone>(items: &mut Vec<T>, mut stays: impl FnMut(&[T]) -> bool) {
-    let mut length = items.len().div_ceil(2);
-    while 0 < length {
-        let mut at = 0;
-        while at < items.len() {
+/// Removes items as long as `still_fails` holds for the rest, by delta debugging (Zeller,
+/// Hildebrandt 2002): first large chunks of the sequence, then ever smaller ones.
+pub fn leave_out<T: Clone>(items: &mut Vec<T>, mut still_fails: impl FnMut(&[T]) -> bool) {
+    let mut chunk_len = items.len().div_ceil(2);
+    while chunk_len > 0 {
+        let mut start = 0;
+        while start < items.len() {
             let mut rest = items.clone();
-            rest.drain(at..(at + length).min(items.len()));
-            if stays(&rest) {
+            rest.drain(start..(start + chunk_len).min(items.len()));
+            if still_fails(&rest) {
                 *items = rest;
             } else {
-                at += length;
+                start += chunk_len;
             }
         }
-        length /= 2;
+        chunk_len /= 2;
     }
 }
 
-/// The stores that an action stops, starts, gives up, or whose links it disturbs.
+/// The stores that an action stops, starts or removes as failed, or whose links it cuts or delays.
 pub(crate) fn stores_of(action: &Action) -> Vec<StoreId> {
     match action {
         Action::Command(
@@ -41,11 +41,11 @@ pub(crate) fn stores_of(action: &Action) -> Vec<StoreId> {
     }
 }
 
-/// The action without a store, unless nothing is left of it.
-pub fn without(action: Action, gone: StoreId) -> Option<Action> {
+/// The action without the store `removed`. Returns `None` if the action is left with no store.
+pub fn without(action: Action, removed: StoreId) -> Option<Action> {
     let Action::Command(command) = &action else { return Some(action) };
     let rest = |stores: &[StoreId]| -> Option<Vec<StoreId>> {
-        let rest: Vec<StoreId> = stores.iter().copied().filter(|store| *store != gone).collect();
+        let rest: Vec<StoreId> = stores.iter().copied().filter(|store| *store != removed).collect();
         (!rest.is_empty()).then_some(rest)
     };
     #[expect(clippy::wildcard_enum_match_arm, reason = "other commands name no group of stores")]
@@ -58,12 +58,12 @@ pub fn without(action: Action, gone: StoreId) -> Option<Action> {
         Command::Machine(MachineCommand::Resume(stores)) => {
             Command::Machine(MachineCommand::Resume(rest(stores)?))
         }
-        Command::Cut(links) => Command::Cut(around(links, gone)?),
+        Command::Cut(links) => Command::Cut(around(links, removed)?),
         Command::Delay { links, by_ms } => {
-            Command::Delay { links: around(links, gone)?, by_ms: *by_ms }
+            Command::Delay { links: around(links, removed)?, by_ms: *by_ms }
         }
         Command::SetMessageFaults { links, message_faults, percent } => {
-            let links = around(links, gone)?;
+            let links = around(links, removed)?;
             Command::SetMessageFaults { links, message_faults: *message_faults, percent: *percent }
         }
         Command::Pd(PdCommand::RemoveFailedStores {
@@ -85,12 +85,15 @@ pub fn without(action: Action, gone: StoreId) -> Option<Action> {
     Some(Action::Command(command))
 }
 
-/// The links without those of a store, unless none are left.
-fn around(links: &Links, gone: StoreId) -> Option<Links> {
+/// The links without those of the store `removed`. Returns `None` if no link is left.
+fn around(links: &Links, removed: StoreId) -> Option<Links> {
     let rest = |nodes: &[Node]| -> Vec<Node> {
-        nodes.iter().copied().filter(|node| *node != Node::Store(gone)).collect()
+        nodes.iter().copied().filter(|node| *node != Node::Store(removed)).collect()
     };
-    let (from, to) = (rest(&links.from), rest(&links.to));
-    let has_both = !from.is_empty() && !to.is_empty();
-    has_both.then_some(Links { from, to, both_ways: links.both_ways })
+    let from = rest(&links.from);
+    let to = rest(&links.to);
+    if from.is_empty() || to.is_empty() {
+        return None;
+    }
+    Some(Links { from, to, both_ways: links.both_ways })
 }

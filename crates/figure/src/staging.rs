@@ -1,5 +1,5 @@
-//! From the `look` lines of a step to its scene, its sides and its words. Stories, lessons and the
-//! tour all use this, static or live, so they cannot show different things for one step.
+//! Turns a step's `look` lines, which select what is shown, into its scene, its *sides* (one panel
+//! per cluster) and its texts. Stories, lessons and the tour all use this, so they cannot disagree.
 
 use scenario::story::Look;
 use scenario::{Scenario, Step};
@@ -32,7 +32,8 @@ pub fn scene_of(looks: &[Look]) -> Option<Scene> {
     let first = looks.first()?;
     let open = looks.iter().find_map(|look| look.open);
     let mut scene = Scene::at(open.map_or(Distance::Cluster, Distance::Region));
-    (scene.subject, scene.is_staged) = (first.subject.clone(), true);
+    scene.subject = first.subject.clone();
+    scene.is_staged = true;
     scene.measure = looks.iter().find_map(|look| look.measure);
     for look in looks {
         scene.stores.extend(&look.stores);
@@ -49,12 +50,14 @@ pub fn scene_in(scenario: &Scenario, step: &Step) -> Option<Scene> {
     Some(Scene { counts_rest: !scenario.is_tour(), ..scene_of(&step.looks)? })
 }
 
-/// The sides at the end of a step, for clusters in these releases and states. One panel will do
-/// while they look alike and the step says the same of all.
+/// Which panels to show at the end of a step, for clusters in these releases and states. One panel
+/// is enough while the clusters look alike and the step has the same `look` for all.
 pub fn sides_of(step: &Step, releases: &[Option<Release>], views: &[&ClusterView]) -> Sides {
     let only = step.looks.iter().find(|look| look.is_only);
-    if let Some(at) = only.and_then(|look| releases.iter().position(|it| *it == look.release)) {
-        return Sides::One(at);
+    if let Some(index) =
+        only.and_then(|look| releases.iter().position(|release| *release == look.release))
+    {
+        return Sides::One(index);
     }
     let first = look_for(step, releases[0]);
     let says_the_same = releases.iter().all(|release| look_for(step, *release) == first);
@@ -69,29 +72,35 @@ pub fn sides_of(step: &Step, releases: &[Option<Release>], views: &[&ClusterView
 pub fn heading(
     scenario: &Scenario,
     look: Option<&Look>,
-    own: Option<Release>,
+    cluster_release: Option<Release>,
     lang: Lang,
 ) -> Heading {
     // Two releases are a bug and its fix only if the scenario expects something of them.
     let has_bug = !scenario.expectations.is_empty() || scenario.warm_up().is_some();
     let role = match (look.and_then(|look| look.outcome.as_ref()), scenario.releases.pair()) {
         (Some((_, outcome)), _) => outcome.get(lang),
-        _ if own == Some(Release::Proposed) => lang.text("figure-unreleased"),
-        (None, Some([faulty, _])) if has_bug && own == Some(faulty) => {
+        _ if cluster_release == Some(Release::Proposed) => lang.text("figure-unreleased"),
+        (None, Some([faulty, _])) if has_bug && cluster_release == Some(faulty) => {
             lang.text("cluster-with-bug")
         }
-        (None, Some([_, fixed])) if has_bug && own == Some(fixed) => lang.text("cluster-fixed"),
+        (None, Some([_, fixed])) if has_bug && cluster_release == Some(fixed) => {
+            lang.text("cluster-fixed")
+        }
         (None, _) => "",
     };
-    let release = own.map_or_else(|| text!(lang, "release-custom"), |own| release(own, lang));
+    let release = cluster_release.map_or_else(
+        || text!(lang, "release-custom"),
+        |cluster_release| release(cluster_release, lang),
+    );
     Heading { release, role: role.to_owned() }
 }
 
-/// The one sentence of a step. If the sides have different ones, each follows its release.
+/// The sentence of a step. If the panels have different ones, each is prefixed with its release.
 pub fn sentence<'a>(looks: impl Iterator<Item = &'a Look>, lang: Lang) -> String {
-    let mut said: Vec<&Look> = looks.filter(|look| !look.sentence.get(lang).is_empty()).collect();
-    said.dedup_by_key(|look| &look.sentence);
-    if let [only] = said[..] {
+    let mut narrated: Vec<&Look> =
+        looks.filter(|look| !look.sentence.get(lang).is_empty()).collect();
+    narrated.dedup_by_key(|look| &look.sentence);
+    if let [only] = narrated[..] {
         return only.sentence.get(lang).to_owned();
     }
     let labeled = |look: &&Look| match look.release {
@@ -101,7 +110,7 @@ pub fn sentence<'a>(looks: impl Iterator<Item = &'a Look>, lang: Lang) -> String
         }
         None => look.sentence.get(lang).to_owned(),
     };
-    said.iter().map(labeled).collect::<Vec<_>>().join(" ")
+    narrated.iter().map(labeled).collect::<Vec<_>>().join(" ")
 }
 
 /// `TiKV 8.5.2`, or a description of a release that has no version number.

@@ -1,4 +1,7 @@
-//! A scenario as a story: what there is to see after each step, in each of its releases.
+//! Plays a scenario, and keeps it as a *story*: a *moment* after each step, with a panel for each
+//! release, and the result of each *cure* (an optional step that tries to repair the failure).
+//!
+//! A step's `look` names the tables and stores that its sentence *mentions*.
 
 use std::rc::Rc;
 
@@ -18,7 +21,7 @@ use crate::drawing::Drawing;
 use crate::staging::{self, Sides};
 use crate::{goals, typed};
 
-/// What happened, step by step, why, and what helps.
+/// A played scenario: what happened step by step, why, and what helps.
 #[derive(Clone)]
 pub struct Story {
     pub scenario: Scenario,
@@ -51,7 +54,7 @@ pub struct Task {
     pub address: String,
 }
 
-/// What there is to see after a step.
+/// The state of the clusters after a step, with the step's texts.
 #[derive(Clone)]
 pub struct Moment {
     pub at: Millis,
@@ -67,12 +70,11 @@ pub struct Moment {
     pub halves: Vec<Half>,
     /// Whether its one side stands for all releases, and so needs no heading.
     pub is_shared: bool,
-    /// Whether the simulation stands as the step says; `None` if it says nothing that can be
-    /// checked.
+    /// Whether the clusters are in the state that the step claims; `None` if it claims nothing.
     pub is_as_expected: Option<bool>,
 }
 
-/// The side of one release, or of several that are the same.
+/// The panel of one release, or of several that look the same.
 #[derive(Clone)]
 pub struct Half {
     pub releases: Vec<Release>,
@@ -90,7 +92,7 @@ pub struct Half {
     /// The replicas that an exercise asks for.
     wanted: Vec<(RegionId, StoreId)>,
     pub look: Option<Look>,
-    /// How that came about, from the first cause on.
+    /// The chain of causes that led to this state, from the first cause on.
     pub why: Vec<Text>,
 }
 
@@ -115,22 +117,27 @@ impl Story {
     pub fn tell(scenario: &Scenario) -> Story {
         let mut run = run(scenario, &scenario.releases);
         let mut projectors = [Projector::default(), Projector::default()];
-        let (mut moments, mut addresses) = (Vec::new(), Vec::new());
+        let mut moments = Vec::new();
+        let mut addresses = Vec::new();
         while let Some(step) = run.start_next_step() {
             run.finish_script();
-            let worlds = run.worlds().iter().zip(&mut projectors);
-            let views: Vec<ClusterView> =
-                worlds.map(|(it, projector)| projector.project(&it.cluster)).collect();
+            let clusters = run.worlds().iter().zip(&mut projectors);
+            let views: Vec<ClusterView> = clusters
+                .map(|(simulated, projector)| projector.project(&simulated.cluster))
+                .collect();
             moments.push(Moment::of(&run, &scenario.steps[step], &views));
             // The record has no later step, so the live cluster continues from exactly here.
             addresses.push(address(scenario, run.record()));
         }
+
+        // The last moment also has to meet the scenario's `expect` lines.
         if let Some(last) = moments.last_mut() {
-            let expected = (0..run.worlds().len()).filter_map(|world| run.expectation(world));
+            let expected = (0..run.worlds().len()).filter_map(|index| run.expectation(index));
             let is_met = expected.flat_map(|(_, met)| met).all(|met| met);
             last.is_as_expected = Some(last.is_as_expected.unwrap_or(true) && is_met);
         }
         keep_new_causes(&mut moments);
+
         let optional = (0..scenario.steps.len()).filter(|step| scenario.steps[*step].optional);
         Story {
             scenario: scenario.clone(),
@@ -159,28 +166,34 @@ impl Story {
 }
 
 impl Moment {
-    /// The end of a step, at which the run's clusters are in the states of `views`.
+    /// The moment at the end of `step`. `views` has the state of each of the run's clusters.
     fn of(run: &Run, step: &Step, views: &[ClusterView]) -> Moment {
         let views: Vec<&ClusterView> = views.iter().collect();
-        let releases: Vec<Option<Release>> = run.worlds().iter().map(|it| it.release).collect();
+        let releases: Vec<Option<Release>> =
+            run.worlds().iter().map(|simulated| simulated.release).collect();
         let scene = staging::scene_in(run.scenario(), step);
         let scene = scene.unwrap_or_else(|| Scene::following(&views, Distance::Cluster));
-        let half =
-            |at: usize| Half::of(run, at, views[at], staging::look_for(step, releases[at]), &scene);
-        let mut halves: Vec<Half> = (0..views.len()).map(half).collect();
+        let panel = |index: usize| {
+            Half::of(run, index, views[index], staging::look_for(step, releases[index]), &scene)
+        };
+        let mut halves: Vec<Half> = (0..views.len()).map(panel).collect();
         let checked: Vec<bool> = halves.iter().filter_map(Half::is_as_expected).collect();
         let is_as_expected = (!checked.is_empty()).then(|| !checked.contains(&false));
+
+        // Keep only the panels that are shown.
         let sides = staging::sides_of(step, &releases, &views);
         match sides {
             Sides::Shared => {
                 halves.truncate(1);
                 halves[0].releases = releases.into_iter().flatten().collect();
             }
-            Sides::One(at) => halves = vec![halves.swap_remove(at)],
+            Sides::One(index) => halves = vec![halves.swap_remove(index)],
             Sides::All => {}
         }
         let title = if step.has_title() { &step.title } else { &run.scenario().title };
-        let (title, more, is_shared) = (title.clone(), step.text.clone(), sides == Sides::Shared);
+        let title = title.clone();
+        let more = step.text.clone();
+        let is_shared = sides == Sides::Shared;
         let commands = typed::of_step(step, run.scenario());
         Moment { at: run.now(), title, more, commands, scene, halves, is_shared, is_as_expected }
     }
@@ -210,7 +223,7 @@ impl Moment {
 }
 
 impl Half {
-    /// The cluster at a place of a run, which is in the state of `view`.
+    /// The panel of the run's cluster with the index `cluster`, whose state is `view`.
     fn of(
         run: &Run,
         cluster: usize,
@@ -248,7 +261,7 @@ impl Half {
         self.look.as_ref()?.outcome.as_ref().map(|(health, text)| (*health, text))
     }
 
-    /// Whether the release stands as its scenario says.
+    /// Whether the cluster is broken or healthy as its scenario claims; `None` without a claim.
     fn is_as_expected(&self) -> Option<bool> {
         Some(match self.outcome()?.0 {
             Health::Broken => self.verdict.health != guide::Health::Healthy,
@@ -256,7 +269,7 @@ impl Half {
         })
     }
 
-    /// Whether something that the sentence speaks of is broken.
+    /// Whether any table, lookup or route that the step's sentence mentions is broken.
     pub fn is_broken(&self) -> bool {
         let Some(look) = &self.look else { return false };
         let has_failed_lookup = |column: &StoreColumn| {
@@ -273,7 +286,7 @@ impl Half {
         }
     }
 
-    /// The Regions that the sentence speaks of, each with a store and what is there.
+    /// The state of each mentioned Region's replica on each mentioned store.
     pub fn meant(&self) -> impl Iterator<Item = (RegionId, StoreId, Mark)> {
         let tables = self.replicas.tables.iter().filter(|table| self.is_row_meant(&table.name));
         let regions = tables.flat_map(|table| &table.regions);
@@ -287,7 +300,7 @@ impl Half {
         })
     }
 
-    /// What “Why?” asks: why the worst of what is meant is as it is.
+    /// The question behind the "Why?" link: about the worst problem that the sentence mentions.
     fn question(&self) -> Option<Question> {
         let look = self.look.as_ref()?;
         let store = *look.stores.first()?;
@@ -311,18 +324,19 @@ impl Half {
         }
     }
 
-    /// Why a store that is meant does not connect to one that runs.
+    /// The "Why?" question for the first running store that has blacklisted a running store.
     fn blacklisted(&self) -> Option<Question> {
         let stores = &self.replicas.stores;
-        let runs =
+        let is_running =
             |id: &&StoreId| stores.iter().any(|column| column.store == **id && !column.is_stopped);
-        let refuses = stores.iter().filter(|column| !column.is_stopped);
-        refuses.into_iter().find_map(|column| {
-            let refused = column.blacklist.iter().find(runs)?;
-            Some(Question::Resolve(column.store, *refused))
+        let running = stores.iter().filter(|column| !column.is_stopped);
+        running.into_iter().find_map(|column| {
+            let target = column.blacklist.iter().find(is_running)?;
+            Some(Question::Resolve(column.store, *target))
         })
     }
 
+    /// The chain of causes that answers the "Why?" question, first cause first, in both languages.
     fn why(&self, cluster: &Cluster) -> Vec<Text> {
         let events = cluster.events();
         let Some(event) = self.question().and_then(|question| question.answer(events)) else {
@@ -338,26 +352,30 @@ impl Half {
 }
 
 impl Cure {
-    /// Whether all that it did worked, and nothing that is meant is broken any more.
+    /// Whether all its commands worked, and nothing that its sentence mentions is still broken.
     pub fn is_repaired(&self) -> bool {
         !self.has_failed && !self.half.is_broken()
     }
 
-    /// Plays the scenario in its faulty release, then this step.
+    /// Plays the faulty release up to the exercise, and then the cure's `step`. If that step has no
+    /// `look`, the one of the story's `last` moment is used.
     fn attempt(scenario: &Scenario, step: usize, last: Option<&Moment>) -> Cure {
         let faulty = scenario.releases[0];
         let mut run = run(scenario, &[faulty]);
         run.play_to_exercise();
-        let (since, before) = (run.now(), run.issued().len());
+        let since = run.now();
+        let before = run.issued().len();
         run.start_step(step);
         let address = address(scenario, run.record());
         run.finish_script();
+
         let Step { title, text, .. } = &scenario.steps[step];
         let has_failed = |issued: &Issued| {
             let failed =
                 |outcome: &Outcome| matches!(outcome, Outcome::Refused(_) | Outcome::NotReached(_));
             issued.outcomes.iter().flatten().any(failed)
         };
+
         let world = &run.worlds()[0];
         let own = scenario.steps[step].looks.first();
         let look = own.or(last.and_then(|last| last.halves[0].look.as_ref()));
@@ -406,7 +424,7 @@ impl Task {
     }
 }
 
-/// A run as an address of the lab. Its steps follow one another, whatever the speed there.
+/// The lab's address for a run. Its inputs lose their times, so the steps play back to back.
 fn address(scenario: &Scenario, record: &Record) -> String {
     let mut record = record.clone();
     record.inputs.iter_mut().for_each(|input| input.at = Millis::ZERO);
@@ -414,8 +432,8 @@ fn address(scenario: &Scenario, record: &Record) -> String {
     saved.query().unwrap_or_else(|| format!("#{}", saved.link()))
 }
 
-/// Leaves out the chains of causes that an earlier moment has, and those of two, which say no more
-/// than the picture.
+/// Clears the chains of causes that an earlier moment already has, and those shorter than three,
+/// which say no more than the picture.
 fn keep_new_causes(moments: &mut [Moment]) {
     let mut known: Vec<Vec<Text>> = Vec::new();
     for half in moments.iter_mut().flat_map(|moment| &mut moment.halves) {

@@ -1,12 +1,11 @@
-//! Terms in a sentence, each with a link to its meaning.
+//! Finds glossary terms in a sentence, and links each to its explanation.
 
 use text::Lang;
 use view::words::glossary::{Entry, GLOSSARY};
 use yew::{Html, html};
 
-/// The terms that sentences of a story use and newcomers do not know, and those
-/// that have a Chinese name in TiDB's documentation, by its key. What else is in the glossary are
-/// also common words.
+/// The IDs of the terms that get links, each with the text key of its Chinese name in TiDB's
+/// documentation. The other terms of the glossary are also common words, and get none.
 const EXPLAINED: [(&str, Option<&str>); 23] = [
     ("address-cache", Some("name-address-cache")),
     ("blacklist", Some("name-blacklist")),
@@ -69,28 +68,28 @@ impl Glossary {
         with_code_and(text, |part| self.link(part, EXPLAINED.len(), &mut linked))
     }
 
-    /// Makes links of terms that are not in `linked`, until there are `most`.
-    fn link(&self, text: &str, most: usize, linked: &mut Vec<&'static str>) -> Html {
+    /// Turns terms into links and records them in `linked`, each once, up to `max_links` in all.
+    fn link(&self, text: &str, max_links: usize, linked: &mut Vec<&'static str>) -> Html {
         let text = unbroken(text);
         let (mut rest, mut parts) = (text.as_str(), Vec::new());
-        while linked.len() < most
-            && let Some((at, length, entry)) = first_term(rest, linked)
+        while linked.len() < max_links
+            && let Some((start, length, entry)) = first_term(rest, linked)
         {
             linked.push(entry.id);
-            parts.push(html! { { rest[..at].to_owned() } });
+            parts.push(html! { { rest[..start].to_owned() } });
             parts.push(html! {
                 <a class="term" href={format!("{}#term-{}", self.page, entry.id)}
                     data-name={name(entry, self.lang)} title={entry.meaning(self.lang)}>
-                    { rest[at..at + length].to_owned() }
+                    { rest[start..start + length].to_owned() }
                 </a>
             });
-            rest = &rest[at + length..];
+            rest = &rest[start + length..];
         }
         html! { <>{ for parts }{ rest.to_owned() }</> }
     }
 }
 
-/// A text in which `store 502` is not broken into two lines.
+/// Puts a non-breaking space between a word and a number, so that `store 502` stays on one line.
 fn unbroken(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for c in text.chars() {
@@ -117,7 +116,8 @@ fn with_code_and(text: &str, mut other: impl FnMut(&str) -> Html) -> Html {
     parts.collect()
 }
 
-/// Where the first term begins that is not in `linked`, how long it is there, and which it is.
+/// The start, length and entry of the first term in `text` that is not in `linked`. Of two that
+/// start at the same place, the longer wins.
 fn first_term(text: &str, linked: &[&str]) -> Option<(usize, usize, &'static Entry)> {
     let others = explained().filter(|(entry, _)| !linked.contains(&entry.id));
     let found = others.filter_map(|(entry, zh)| {
@@ -129,20 +129,21 @@ fn first_term(text: &str, linked: &[&str]) -> Option<(usize, usize, &'static Ent
     Some((at, length.0, entry))
 }
 
-/// A term as a word of its own, also in the plural.
+/// The start and length of `term` as a whole word in `text`, also in the plural.
 fn find(text: &str, term: &str) -> Option<(usize, usize)> {
     let is_letter = |c: char| c.is_ascii_alphanumeric() || c == '_';
-    // A sentence may begin with the term.
+    // The first letter may be capitalized, so search for the rest and then check that letter.
     let (first, rest) = term.split_at(1);
-    text.match_indices(rest).find_map(|(at, _)| {
-        let at = at.checked_sub(1).filter(|at| text.is_char_boundary(*at))?;
-        if !text[at..=at].eq_ignore_ascii_case(first) {
+    text.match_indices(rest).find_map(|(start, _)| {
+        let start = start.checked_sub(1).filter(|start| text.is_char_boundary(*start))?;
+        if !text[start..=start].eq_ignore_ascii_case(first) {
             return None;
         }
-        let after = &text[at + term.len()..];
+        let after = &text[start + term.len()..];
         let plural = usize::from(after.starts_with('s'));
-        let is_word = !text[..at].ends_with(is_letter) && !after[plural..].starts_with(is_letter);
-        is_word.then_some((at, term.len() + plural))
+        let is_word =
+            !text[..start].ends_with(is_letter) && !after[plural..].starts_with(is_letter);
+        is_word.then_some((start, term.len() + plural))
     })
 }
 

@@ -1,4 +1,4 @@
-//! The lines of a step as one types them for a real cluster.
+//! The lines of a scenario's step, as the commands that an operator would type for a real cluster.
 
 use scenario::{
     Bound, Condition, Line, Measure, Query, Request, Scenario, Step, Text, Wait, is_real,
@@ -8,6 +8,7 @@ use sim::{Command, StoreId};
 use text::{Lang, text};
 use view::words::phrases;
 
+/// All lines of a cure (a step that repairs a failure), as commands or comments.
 pub(crate) fn of_cure(step: &Step, scenario: &Scenario) -> Text {
     Text::of(|lang| {
         let lines = step.lines.iter().map(|line| {
@@ -27,11 +28,11 @@ pub(crate) fn of_cure(step: &Step, scenario: &Scenario) -> Text {
 pub(crate) fn of_step(step: &Step, scenario: &Scenario) -> Text {
     Text::of(|lang| {
         let mut shown = Vec::new();
-        for at in 0..=step.lines.len() {
-            for manual in step.manual_before(at) {
+        for index in 0..=step.lines.len() {
+            for manual in step.manual_before(index) {
                 shown.push(format!("# {}\n{manual}", lang.text("story-not-simulated")));
             }
-            let Some(Line { written, request, .. }) = step.lines.get(at) else { break };
+            let Some(Line { written, request, .. }) = step.lines.get(index) else { break };
             let is_awaited = matches!(request, Request::Wait(Wait::Until { .. }));
             if is_real(written) {
                 shown.push(written.clone());
@@ -43,7 +44,7 @@ pub(crate) fn of_step(step: &Step, scenario: &Scenario) -> Text {
     })
 }
 
-/// What one types for a real cluster. Where only the simulation has such a command, a comment.
+/// The command for a real cluster, or a `#` comment if only the simulation has such a request.
 fn of_request(request: &Request, scenario: &Scenario, lang: Lang) -> String {
     let text = match request {
         Request::Wait(Wait::Until { condition, .. }) => wait_until(condition, lang),

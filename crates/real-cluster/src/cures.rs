@@ -6,7 +6,7 @@ use diagnosis::Report;
 use diagnosis::cure::commands::{NEW_HOST, PlannedCommand};
 use diagnosis::cure::deploy::Task;
 use diagnosis::cure::play::Stage;
-use diagnosis::findings::Cure;
+use diagnosis::findings::{CodeTraits, Cure};
 use diagnosis::report::sheet::advice;
 use sim::TableId;
 use sim::health::Code;
@@ -56,19 +56,6 @@ impl fmt::Display for CureId {
 /// Whether the run has the fault that a cure is for. It lacks what stores keep in memory, faults of
 /// the network, and the causes that files do not show.
 pub(super) fn has_its_fault(report: &Report<'_>, id: CureId, cure: &Cure) -> bool {
-    const REPRODUCED: [Code; 11] = [
-        Code::NoMajority,
-        Code::DeadLearner,
-        Code::DiskFull,
-        Code::LowSpace,
-        Code::FewReplicas,
-        Code::StoreDown,
-        Code::DeadPeer,
-        Code::StoreOffline,
-        Code::RuleUnmet,
-        Code::SchedulingHalted,
-        Code::LimitZero,
-    ];
     let changes_the_count = |step: &PlannedCommand| {
         matches!(step, PlannedCommand::SetTiflashReplica { count, before, .. } if count < before)
             || matches!(step.task(), Some(Task::ScaleOut(..)))
@@ -77,7 +64,7 @@ pub(super) fn has_its_fault(report: &Report<'_>, id: CureId, cure: &Cure) -> boo
         CureId::Start(_) | CureId::Recovery => true,
         CureId::Of(Code::TiflashMissing, _) => cure.steps.iter().any(changes_the_count),
         CureId::Of(Code::EvictLeader, _) => report.input.evicted.iter().any(|it| !it.is_empty()),
-        CureId::Of(code, _) => REPRODUCED.contains(&code),
+        CureId::Of(code, _) => CodeTraits::from_code(code).is_reproducible,
     }
 }
 

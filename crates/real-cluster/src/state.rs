@@ -6,15 +6,16 @@ use cluster_files::Snapshot;
 use diagnosis::Report;
 use diagnosis::recovery::tables::TableIds;
 use diagnosis::report::sheet::advice;
+use diagnosis::setup::{OfflinePolicy, store_setup};
 use scenario::Request;
 use sim::disk::DiskUsage;
 use sim::health::Code;
 use sim::limits::{MAX_CUSTOM_RULES, MAX_TABLES};
 use sim::placement::{Rule, RuleBundle, RuleChange};
 use sim::region::{Peer, PeerRole, Region};
-use sim::setup::{RegionSetup, StoreSetup, TableSetup};
+use sim::setup::{RegionSetup, TableSetup};
 use sim::sorted::{SortedMap, SortedSet};
-use sim::store::{Engine, StoreMeta, StoreState, StoreStatus};
+use sim::store::{Engine, StoreStatus};
 use sim::{Command, Halt, PdCommand, Setting, Setup, StoreId, TableId};
 
 /// The size of each Region, which the files are not asked for.
@@ -40,7 +41,7 @@ pub(super) fn setup(report: &Report<'_>, regions: &[&Region]) -> Setup {
     let default = rules(input).into_iter().find(Rule::is_default);
     let stores = input.stores.values().filter(|store| !store.is_compute);
     Setup {
-        stores: stores.map(store).collect(),
+        stores: stores.map(|store| store_setup(store, OfflinePolicy::KeepOffline)).collect(),
         regions: regions.iter().map(|it| region(report, it)).collect(),
         tables: tables(report),
         max_replicas: default.map_or(input.config.max_replicas.unwrap_or(3), |rule| rule.count),
@@ -112,21 +113,6 @@ fn full_disks(report: &Report<'_>) -> impl Iterator<Item = (StoreId, sim::disk::
     let full = findings.filter(|finding| matches!(finding.code, Code::DiskFull | Code::LowSpace));
     let stores = full.flat_map(|finding| &finding.stores);
     stores.filter_map(move |id| Some((*id, report.input.stores.get(id)?.space?)))
-}
-
-fn store(store: &cluster_files::Store) -> StoreSetup {
-    let state = match store.status {
-        Some(StoreStatus::Offline) => StoreState::Offline,
-        Some(StoreStatus::Tombstone) => StoreState::Tombstone,
-        Some(StoreStatus::Up | StoreStatus::Disconnected | StoreStatus::Down) | None => {
-            StoreState::Up
-        }
-    };
-    // Two stores may have had the same address, one after the other.
-    let address = StoreMeta::usual_address(store.meta.id, store.meta.engine);
-    let meta = StoreMeta { address, ..store.meta.clone() };
-    let running = state != StoreState::Tombstone;
-    StoreSetup { meta, state, running, heartbeat_phase_ms: None }
 }
 
 /// A Region with its destroyed peers. Scenario files know no joint state, so a change of members is

@@ -1,8 +1,8 @@
-//! What the simulation takes, for `cargo xtask bench`: one line a row, the row's name and what was
-//! measured, with a tab between.
+//! Benchmarks of the simulation, for `cargo xtask bench`. Each line of output is a row's name and
+//! its measurement, with a tab between.
 //!
-//! The bench_workload is a bare loop over the same library that passes as many messages: what the
-//! cluster around it costs is the ratio of the two, measured in turn in one process.
+//! The baseline is a bare loop over raft-rs that passes as many messages as the simulated cluster.
+//! The ratio of the two, measured in turn in one process, is the simulation's overhead.
 
 #![expect(clippy::print_stdout, reason = "a bench prints what it measured")]
 #![expect(clippy::disallowed_types, reason = "a bench measures time")]
@@ -23,26 +23,27 @@ use sim::store::{Engine, StoreMeta, StoreState};
 use sim::{Cluster, Command, Millis, PeerId, RegionId, Release, Setup, StoreId, TableId};
 use sim_checks::bench_workload::ten_minutes;
 
-/// Each is run this often; the median counts.
+/// How often each benchmark is repeated; the median counts.
 const RUNS: usize = 7;
 
 fn main() {
     let messages = ten_minutes().delivered();
-    let mut cluster = Vec::new();
+    let mut simulated = Vec::new();
     let mut bare = Vec::new();
     for _ in 0..RUNS {
-        cluster.push(time(|| drop(ten_minutes())));
+        simulated.push(time(|| drop(ten_minutes())));
         bare.push(time(|| bare_loop(30, 8, messages)));
     }
-    let (cluster, bare) = (median(cluster), median(bare));
-    let ratio = cluster.as_secs_f64() / bare.as_secs_f64();
+    let (simulated, bare) = (median(simulated), median(bare));
+    let ratio = simulated.as_secs_f64() / bare.as_secs_f64();
     println!("incident\t{ratio:.2} x bare raft-rs ({messages} messages)");
-    println!("native-ms\t{}", cluster.as_millis());
+    println!("native-ms\t{}", simulated.as_millis());
     large();
     exploring();
 }
 
-/// Both on one core, so that the figures do not depend on how many a machine has.
+/// Measures comparing all releases, and the search for differences. Both run on one core, so that
+/// the figures do not depend on how many a machine has.
 fn exploring() {
     // One run is what `regionscope run tikv-18440` plays: both releases, to the incident's end.
     let incident = library::load("tikv-18440").expect("it is an incident");
@@ -50,24 +51,27 @@ fn exploring() {
         let run = Run::of_releases(incident.clone(), &incident.releases, None);
         run.expect("the incident has a cluster").run_to_end();
     };
-    let one = median((0..RUNS).map(|_| time(one_run)).collect()).as_secs_f64();
+    let one_run_s = median((0..RUNS).map(|_| time(one_run)).collect()).as_secs_f64();
     let rerun = Rerun::of(Saved::opening(incident));
-    let all = time(|| drop(Comparison::of(&rerun, &OneCore))).as_secs_f64();
-    println!("releases\t{:.0} x one run ({all:.1} s against {one:.2} s)", all / one);
+    let comparison_s = time(|| drop(Comparison::of(&rerun, &OneCore))).as_secs_f64();
+    println!(
+        "releases\t{:.0} x one run ({comparison_s:.1} s against {one_run_s:.2} s)",
+        comparison_s / one_run_s
+    );
 
     const TRIES: u64 = 960;
     let cluster = library::load(library::PLAYGROUND).expect("it is in the library");
     let goal = Goal::Difference(Release::V8_5_2, Release::V8_5_8);
     let mut search = Search::new(cluster, goal, 1).expect("the playground has a cluster");
-    let all = time(|| {
+    let elapsed = time(|| {
         while search.tries() < TRIES {
             search.round(TRIES, &OneCore);
         }
     });
-    println!("tries\t{:.0} a second, with its findings", TRIES as f64 / all.as_secs_f64());
+    println!("tries\t{:.0} a second, with its findings", TRIES as f64 / elapsed.as_secs_f64());
 }
 
-/// Raft groups with nothing around them: tick, write, pass messages, until as many have passed.
+/// The baseline: runs bare Raft groups of `peers` nodes until they have passed `messages` messages.
 fn bare_loop(groups: u64, peers: u64, messages: u64) {
     let mut groups: Vec<Group> = (0..groups).map(|_| Group::new(peers)).collect();
     let mut passed = 0;
@@ -84,6 +88,7 @@ struct Group {
 }
 
 impl Group {
+    /// A group of `peers` voters whose first node has been elected.
     fn new(peers: u64) -> Group {
         let logger = slog::Logger::root(slog::Discard, slog::o!());
         let voters: Vec<u64> = (1..=peers).collect();
@@ -100,18 +105,19 @@ impl Group {
         group
     }
 
-    /// One second: a tick each, one write, and every message that follows.
+    /// Simulates one second: a tick for each node and one write. Returns the messages passed.
     fn second(&mut self) -> u64 {
         for node in &mut self.nodes {
             node.tick();
         }
-        let leader = self.nodes.iter_mut().find(|n| n.raft.state == raft::StateRole::Leader);
+        let leader = self.nodes.iter_mut().find(|node| node.raft.state == raft::StateRole::Leader);
         if let Some(leader) = leader {
             leader.propose(Vec::new(), vec![b'w']).expect("a leader takes writes");
         }
         self.settle()
     }
 
+    /// Passes messages until there are none, and returns their number.
     fn settle(&mut self) -> u64 {
         let mut passed = 0;
         loop {
@@ -130,6 +136,7 @@ impl Group {
     }
 }
 
+/// Persists a node's `Ready`, and collects its messages.
 fn work(node: &mut RawNode<MemStorage>, outbox: &mut VecDeque<Message>) {
     while node.has_ready() {
         let mut ready = node.ready();
@@ -146,19 +153,18 @@ fn work(node: &mut RawNode<MemStorage>, outbox: &mut VecDeque<Message>) {
     }
 }
 
-/// 100 stores and 10,000 regions of five peers, alive; a hundred of them written to. Then
-/// a tenth of the regions with the same hundred written to: what a second costs follows what
-/// changes, not what there is.
+/// Measures 100 stores with 10,000 regions of five peers, a hundred of them written to. Then a
+/// tenth of the regions with the same writes: the cost should follow the activity, not the size.
 fn large() {
-    let before = resident_kib();
-    let (whole, cluster) = two_minutes(10_000);
+    let kib_before = resident_kib();
+    let (full_time, cluster) = two_minutes(10_000);
     let simulated = (2 * MINUTE / SECOND) as f64;
-    let speed = simulated / whole.as_secs_f64();
+    let speed = simulated / full_time.as_secs_f64();
     println!("large\t{speed:.0} x real time, 100 regions written each second");
-    println!("large-memory\t{} MB", (resident_kib() - before) / 1024);
+    println!("large-memory\t{} MB", (resident_kib() - kib_before) / 1024);
     drop(cluster);
-    let (tenth, _) = two_minutes(1_000);
-    let growth = whole.as_secs_f64() / tenth.as_secs_f64();
+    let (tenth_time, _) = two_minutes(1_000);
+    let growth = full_time.as_secs_f64() / tenth_time.as_secs_f64();
     println!("growth\t{growth:.1} x the time of 1,000 regions");
 }
 
@@ -176,6 +182,7 @@ fn two_minutes(regions: u64) -> (Duration, Cluster) {
     (taken, cluster)
 }
 
+/// A cluster whose regions have five voters each, spread evenly over the stores.
 fn large_setup(stores: u64, regions: u64) -> Setup {
     let store = |id| StoreSetup {
         meta: StoreMeta {
@@ -194,17 +201,17 @@ fn large_setup(stores: u64, regions: u64) -> Setup {
         tiflash_replicas: 0,
         available: false,
     };
-    let region = |n: u64| {
-        let id = 1_000 + 10 * n;
-        let peer = |k: u64| Peer {
-            id: PeerId(id + k),
-            store: StoreId((n * 7 + k * 13) % stores + 1),
+    let region = |index: u64| {
+        let id = 1_000 + 10 * index;
+        let peer = |number: u64| Peer {
+            id: PeerId(id + number),
+            store: StoreId((index * 7 + number * 13) % stores + 1),
             role: PeerRole::Voter,
         };
         // The first hundred regions are the hot table's.
-        let (table, row) = if n < 100 { (1, n) } else { (2, n) };
+        let (table, row) = if index < 100 { (1, index) } else { (2, index) };
         let start = Key::record(TableId(table), row);
-        let end = match n {
+        let end = match index {
             99 => Key::table_prefix(TableId(2)),
             _ => Key::record(TableId(table), row + 1),
         };
@@ -239,7 +246,7 @@ fn median(mut times: Vec<Duration>) -> Duration {
     times[times.len() / 2]
 }
 
-/// Memory of this process, as Linux tells; 0 elsewhere.
+/// This process's resident memory on Linux; 0 elsewhere.
 fn resident_kib() -> u64 {
     let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
     let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:"));

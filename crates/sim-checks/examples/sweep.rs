@@ -1,9 +1,9 @@
-//! Random runs, for `cargo xtask sweep`: `--seeds N [--from S] [--tikv RELEASE]`. Prints how far
-//! it is, what was found by name, and for each failure a scenario that fails the same way and is as
-//! short as could be found. Ends with 1 if something failed that is no known limit.
+//! Random runs, for `cargo xtask sweep`: `--seeds N [--from S] [--tikv RELEASE]`. Prints its
+//! progress, the count of each anomaly, and for each failure a minimal scenario that reproduces it.
+//! A failure is an anomaly that is no known limit of TiKV or PD; it makes the exit status 1.
 //!
-//! `--table FILE` tries the seeds under three releases, and writes the counts side by side where
-//! the file has the place marked: in `FIDELITY.md`.
+//! `--table FILE` runs the seeds under three releases, and writes the counts side by side between
+//! two markers in the file, which is `FIDELITY.md`.
 
 #![expect(clippy::print_stdout, reason = "a sweep prints what it found")]
 
@@ -27,7 +27,7 @@ const THREADS: usize = 2;
 const REPORTED_EVERY: u64 = 250;
 
 thread_local! {
-    /// The seed that this thread tries, to be told if the simulation itself panics.
+    /// The seed that this thread is running, for the message if the simulation itself panics.
     static SEED: Cell<u64> = const { Cell::new(0) };
 }
 
@@ -42,7 +42,7 @@ struct Options {
     table: Option<String>,
 }
 
-/// What stands around the counts in a file.
+/// The markers around the counts in a file.
 const BEGIN: &str = "<!-- Written by cargo xtask sweep --table FIDELITY.md. -->\n\n";
 const END: &str = "\n<!-- End of the counts. -->";
 
@@ -63,11 +63,13 @@ fn fail(error: &anyhow::Error) -> ExitCode {
     ExitCode::FAILURE
 }
 
+/// Sweeps each tabled release, and replaces the counts between the markers in `file`.
 fn write_table(file: &str, seeds: u64, from: u64) -> Result<ExitCode> {
     let text = std::fs::read_to_string(file).with_context(|| format!("{file} cannot be read"))?;
-    let marked = || format!("{file} does not mark where the counts belong");
-    let (before, rest) = text.split_once(BEGIN).with_context(marked)?;
-    let (_, after) = rest.split_once(END).with_context(marked)?;
+    let no_markers = || format!("{file} does not mark where the counts belong");
+    let (before, rest) = text.split_once(BEGIN).with_context(no_markers)?;
+    let (_, after) = rest.split_once(END).with_context(no_markers)?;
+
     let summaries = TABLED.map(|release| {
         let options = Options { seeds, from, release, scripts: false, table: None };
         sweep(&options)
@@ -81,15 +83,14 @@ fn write_table(file: &str, seeds: u64, from: u64) -> Result<ExitCode> {
 
 /// Failure if anything was found that is no known limit.
 fn verdict(summaries: &[Summary]) -> ExitCode {
-    match summaries.iter().any(|summary| summary.failures().next().is_some()) {
-        true => ExitCode::FAILURE,
-        false => ExitCode::SUCCESS,
-    }
+    let has_failure = summaries.iter().any(|summary| summary.failures().next().is_some());
+    if has_failure { ExitCode::FAILURE } else { ExitCode::SUCCESS }
 }
 
 fn options(arguments: &[String]) -> Result<Options> {
-    let (seeds, from, release) = (1_000, 0, Release::V8_5_8);
-    let mut options = Options { seeds, from, release, scripts: false, table: None };
+    const DEFAULT_RELEASE: Release = Release::V8_5_8;
+    let mut options =
+        Options { seeds: 1_000, from: 0, release: DEFAULT_RELEASE, scripts: false, table: None };
     let mut words = arguments.iter();
     while let Some(word) = words.next() {
         if word == "--scripts" {
@@ -111,32 +112,33 @@ fn options(arguments: &[String]) -> Result<Options> {
             _ => bail!("{word} is none of --seeds, --from, --tikv, --scripts, --table"),
         }
     }
-    if options.table.is_some() && (options.scripts || options.release != release) {
+
+    if options.table.is_some() && (options.scripts || options.release != DEFAULT_RELEASE) {
         bail!("--table tries {} and prints no scripts", TABLED.map(Release::name).join(", "));
     }
     Ok(options)
 }
 
+/// Sweeps one release, and prints the summary and a shrunk scenario for each failure.
 fn run(options: &Options) -> ExitCode {
     let summary = sweep(options);
     print!("{summary}");
-    let printed: Vec<_> = match options.scripts {
-        true => summary.counts().collect(),
-        false => summary.failures().collect(),
-    };
-    for (finding, count) in printed {
+    let printed: Vec<_> =
+        if options.scripts { summary.counts().collect() } else { summary.failures().collect() };
+    for (anomaly, count) in printed {
         let plan = Plan::under(count.first, options.release);
-        println!("\n# {}, made as short as could be:", finding.name());
-        println!("{}", as_scenario(&shrink(&plan, finding), finding));
+        println!("\n# {}, made as short as could be:", anomaly.name());
+        println!("{}", as_scenario(&shrink(&plan, anomaly), anomaly));
     }
     verdict(&[summary])
 }
 
 /// Whether this is no known limit of the release.
-fn fails(found: &Found, release: Release) -> bool {
-    known(found.finding, &release.knobs()).is_none()
+fn fails(finding: &Found, release: Release) -> bool {
+    known(finding.anomaly, &release.knobs()).is_none()
 }
 
+/// Runs all seeds on several threads, printing failures and progress as they come.
 fn sweep(options: &Options) -> Summary {
     let next = AtomicU64::new(options.from);
     let end = options.from + options.seeds;
@@ -146,23 +148,27 @@ fn sweep(options: &Options) -> Summary {
             scope.spawn(|| {
                 loop {
                     let seed = next.fetch_add(1, Ordering::Relaxed);
-                    if end <= seed {
+                    if seed >= end {
                         return;
                     }
                     SEED.set(seed);
-                    let found = SweepRun::of(&Plan::under(seed, options.release)).found;
-                    for failure in found.iter().filter(|found| fails(found, options.release)) {
+                    let findings = SweepRun::of(&Plan::under(seed, options.release)).found;
+                    for failure in findings.iter().filter(|finding| fails(finding, options.release))
+                    {
                         eprintln!("seed {seed}: {failure}");
                     }
-                    let mut counted = summary.lock().expect("no thread panics with it");
-                    counted.0 += 1;
-                    counted.1.count(seed, &found);
-                    if counted.0.is_multiple_of(REPORTED_EVERY) {
-                        eprintln!("{} of {}", counted.0, options.seeds);
+
+                    let mut guard = summary.lock().expect("no thread panics with it");
+                    let (finished, summary) = &mut *guard;
+                    *finished += 1;
+                    summary.count(seed, &findings);
+                    if finished.is_multiple_of(REPORTED_EVERY) {
+                        eprintln!("{finished} of {}", options.seeds);
                     }
                 }
             });
         }
     });
-    summary.into_inner().expect("no thread panics with it").1
+    let (_, summary) = summary.into_inner().expect("no thread panics with it");
+    summary
 }

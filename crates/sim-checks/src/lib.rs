@@ -1,8 +1,9 @@
-//! What holds the simulation against PD and TiKV, and against itself. Nothing here is in the page.
+//! Checks of the simulation: against the real PD and TiKV, and against its own invariants. None of
+//! this is part of the web page.
 //!
 //! - [`conform`] replays cases recorded from PD's own tests of unsafe recovery.
-//! - `sweep` runs random clusters through random commands and names what goes wrong.
-//! - `bench_workload` is the run that all measurements have in common.
+//! - `sweep` runs random commands on random clusters, and classifies what goes wrong.
+//! - `bench_workload` is the run that all benchmarks measure.
 //!
 //! The last two need the feature `sweep`.
 

@@ -20,7 +20,8 @@
 //! A client inserts a row into a table, at a rate that [`Command::SetLoad`] has set.
 //!
 //! 1. `Cluster::dispatch` takes the client's next request from the event queue, and
-//!    `Clients::on_due` looks up the region and its leader: in the client's cache, else at PD.
+//!    `Clients::handle_request_due` looks up the region and its leader: in the client's cache, else
+//!    at PD.
 //! 2. `Store::serve` on the leader's store finds the peer. It answers NotLeader or EpochNotMatch if
 //!    the client's cache was outdated; else it proposes an entry to raft-rs.
 //! 3. `PeerFsm::handle_ready` does what raft-rs asks for: it sends the entry to the other peers,
@@ -67,11 +68,11 @@
 //!
 //! # Using it
 //!
-//! A [`Cluster`] is built from a [`Setup`], the [`Knobs`] of a [`Release`], and a seed. It changes
-//! in two functions only: [`Cluster::apply`] carries out a [`Command`] or refuses it with a
-//! [`Refusal`]; [`Cluster::advance`] lets time pass. Both return the [`Event`]s that happened, each
-//! with its causes. The same seed, setup, knobs and commands give the same run, bit by bit,
-//! natively and in wasm, as [`Cluster::fingerprint`] shows.
+//! A [`Cluster`] is built from a [`Setup`], the [`ReleaseBehaviors`] of a [`Release`], and a seed.
+//! It changes in two functions only: [`Cluster::apply`] carries out a [`Command`] or refuses it
+//! with a [`Refusal`]; [`Cluster::advance`] lets time pass. Both return the [`Event`]s that
+//! happened, each with its causes. The same seed, setup, behaviors and commands give the same run,
+//! bit by bit, natively and in wasm, as [`Cluster::fingerprint`] shows.
 //!
 //! Here one Region has a voter on each of three stores. It survives the loss of its leader, but not
 //! that of a second store:
@@ -130,7 +131,7 @@
 //!
 //! - `base`: ids, regions, stores, and what differs by release;
 //! - `proto`: commands, events and messages, as data;
-//! - `world`: the clock, the network and the machines;
+//! - `runtime`: the clock, the network and the machines;
 //! - [`pd`]: Placement Driver;
 //! - `tikv`: a store with its peers, and the client of their messages;
 //! - [`tidb`]: tables, their TiFlash replicas, and clients;

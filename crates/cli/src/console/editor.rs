@@ -1,4 +1,4 @@
-//! The line that a person types: its history, and what its words can become.
+//! The console's line editor: history and completion.
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;

@@ -39,9 +39,9 @@ impl Page<'_> {
         let Finding { code, stores, regions, tables, evidence, causes, fix, .. } = finding;
         let lang = self.lang;
         let is_note = code.severity() == Severity::Note;
-        let course = (!is_note).then(|| finding.prognosis.text(lang).to_owned());
+        let prognosis = (!is_note).then(|| finding.prognosis.text(lang).to_owned());
         let incident = finding.incident.map(|incident| {
-            // The files are only in this tab.
+            // Open a new tab: the cluster's files exist only in this one.
             html! {
                 <a href={format!("incidents/{incident}.html")} target="_blank">
                     { text!(lang, "plan-page-incident", incident) }
@@ -54,7 +54,7 @@ impl Page<'_> {
             (text!(lang, "diagnosis-regions", count = regions.len()), self.listed(regions)),
             (text!(lang, "diagnosis-evidence"), sentences(evidence, lang)),
             (text!(lang, "diagnosis-why"), sentences(causes, lang)),
-            (text!(lang, "diagnosis-course"), sentences(course.as_slice(), lang)),
+            (text!(lang, "diagnosis-course"), sentences(prognosis.as_slice(), lang)),
             (text!(lang, "diagnosis-release"), sentences(fix.as_slice(), lang)),
             (text!(lang, "diagnosis-incident"), incident),
         ];
@@ -71,21 +71,22 @@ impl Page<'_> {
                 <p>{ terms::with_code(meaning(*code, lang)) }</p>
                 <dl>{ for entries.into_iter().filter_map(entry) }</dl>
                 <div id={format!("cure-{}", code.name())}>
-                    { for finding.cures.iter().enumerate().map(|(place, cure)| {
-                        self.cure_of(finding, cure, place)
+                    { for finding.cures.iter().enumerate().map(|(index, cure)| {
+                        self.cure_of(finding, cure, index)
                     }) }
                 </div>
             </details>
         }
     }
 
-    /// A cure of a finding. The unsafe recovery is shown once, beside what it loses.
-    fn cure_of(&self, finding: &Finding, cure: &Cure, place: usize) -> Html {
+    /// The finding's cure with this `index`. The unsafe recovery is only linked, since the recovery
+    /// plan shows it.
+    fn cure_of(&self, finding: &Finding, cure: &Cure, index: usize) -> Html {
         if cure.steps == self.report.recovery && 0 < self.plan.regions.lost() {
             let text = self.lang.text("plan-page-see-recovery");
             return html! { <p class="aside"><a href="#recovery-plan">{ text }</a></p> };
         }
-        self.cure(cure, CureId::Of(finding.code, place), cure.heading(place, self.lang))
+        self.cure(cure, CureId::Of(finding.code, index), cure.heading(index, self.lang))
     }
 
     /// A list whose rest can be unfolded; `None` if it is empty.
@@ -109,6 +110,7 @@ impl Page<'_> {
         })
     }
 
+    /// The section on the subjects that the files do not cover, each with the command that would.
     pub(super) fn unchecked(&self) -> Html {
         let lang = self.lang;
         let item = |unchecked: &Unchecked| {

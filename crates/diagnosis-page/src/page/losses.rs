@@ -1,4 +1,5 @@
-//! The table below the picture: the cost of a recovery, on the same rows.
+//! The HTML table below the picture: what an unsafe recovery would cost. Each row is a group of
+//! database tables, as in the picture.
 
 use diagnosis::Forecast;
 use diagnosis::recovery::rehearsal::TiflashRepair;
@@ -9,15 +10,20 @@ use super::rows::TableGroup;
 use super::{Page, sentence};
 
 impl Page<'_> {
-    /// What a recovery would cost the tables.
+    /// The table of losses, with a column for the data, and one for the TiFlash replicas on each
+    /// simulated release.
     pub(super) fn losses(&self) -> Html {
         let Page { plan, rows, lang, .. } = self;
         let hit = plan.tables.iter().filter(|table| 0 < table.hit).count();
         let forecasts = || self.report.forecasts.iter().filter(|forecast| forecast.has_tiflash());
         let meanings =
             diagnosis::report::sheet::repairs(self.snapshot, &self.report.forecasts, *lang);
-        let release = |one: &Forecast| {
-            text!(*lang, "plan-page-column-tiflash", release = self.snapshot.name_of(one.release))
+        let release = |forecast: &Forecast| {
+            text!(
+                *lang,
+                "plan-page-column-tiflash",
+                release = self.snapshot.name_of(forecast.release)
+            )
         };
         html! {
             <div class="losses">
@@ -38,9 +44,9 @@ impl Page<'_> {
                         <tr>
                             <td></td>
                             <th scope="col">{ lang.text("plan-page-column-writes") }</th>
-                            { for forecasts().map(|one| html! {
+                            { for forecasts().map(|forecast| html! {
                                 <th scope="col">
-                                    { release(one) }
+                                    { release(forecast) }
                                 </th>
                             }) }
                         </tr>
@@ -66,6 +72,8 @@ impl Page<'_> {
         }
     }
 
+    /// The cell that names the repair that a row's TiFlash replicas need. It is highlighted if a
+    /// plain reset is not enough.
     fn tiflash(&self, repair: Option<TiflashRepair>, is_emptied: bool) -> Html {
         let Some(repair) = repair else { return html! { <td></td> } };
         if is_emptied {
@@ -76,7 +84,7 @@ impl Page<'_> {
         html! { <td {class}>{ diagnosis::report::sheet::repair(repair, self.lang) }</td> }
     }
 
-    /// The names of a row's tables: the first one, and all of them on demand.
+    /// The header cell of a row: its first table's name, which unfolds to all of them.
     fn name(&self, row: &TableGroup) -> Html {
         let names: Vec<String> = row.tables.iter().map(|table| self.table(*table)).collect();
         let name = match &names[..] {
@@ -94,7 +102,7 @@ impl Page<'_> {
         html! { <th scope="row">{ name }</th> }
     }
 
-    /// What a recovery does to the data of a row's tables.
+    /// The cell that says what a recovery does to the data of a row's tables.
     fn data(&self, row: &TableGroup) -> Html {
         let TableGroup { hit, emptied, regions, .. } = row;
         if self.plan.loses_metadata && !row.tables.is_empty() {

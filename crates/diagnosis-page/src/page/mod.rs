@@ -1,5 +1,6 @@
-//! A report as a page: the verdict, the next step and the picture, then the recovery plan and the
-//! findings.
+//! Renders the report on a real cluster as HTML: the verdict, the next step and the picture, then
+//! the recovery plan and the findings. Start at `ReportPage::html`; each submodule renders one
+//! part.
 
 mod findings;
 mod losses;
@@ -40,12 +41,14 @@ impl<'a> Page<'a> {
         Page { report, snapshot, plan, rows: Rows::of(report), has_one_schema, lang: *lang }
     }
 
+    /// The whole page. The recovery plan appears only if Regions have lost their majority.
     pub fn html(&self) -> Html {
         let is_lost = 0 < self.plan.regions.lost();
         let has_losses = is_lost && !advice::fails(self.report);
         let has_plan = is_lost && !advice::is_only_what_if(self.report);
         let has_picture = !self.snapshot.stores.is_empty() || !self.snapshot.regions.is_empty();
-        // Problems that may hide harm qualify the verdict. The others can wait.
+        // With incomplete files, their problems may hide a failure, so they come right after the
+        // verdict. Otherwise they come near the end.
         let is_complete = self.snapshot.is_complete();
         html! {
             <>
@@ -73,7 +76,8 @@ impl<'a> Page<'a> {
         }
     }
 
-    /// The numbers of what was read, and the output that would add most.
+    /// Counts of the stores, Regions and other input that was read, and the command whose output
+    /// would help most.
     fn facts(&self) -> Html {
         let Page { snapshot, plan, lang, .. } = self;
         let add_logs = plan.log_command(snapshot);
@@ -154,12 +158,15 @@ impl<'a> Page<'a> {
         }
     }
 
-    /// The stage of a recovery that is under way. Its first line is the headline.
+    /// The progress of a recovery that PD shows. If it is under way, its first line is the page's
+    /// headline, and is not repeated.
     fn progress(&self) -> Html {
         let lines = match advice::begun(self.report) {
             Some(begun) => begun.lines(self.lang).split_off(1),
             None if self.plan.regions.lost() == 0 => Vec::new(),
-            None => Progress::of(self.snapshot).map(|it| it.lines(self.lang)).unwrap_or_default(),
+            None => Progress::of(self.snapshot)
+                .map(|progress| progress.lines(self.lang))
+                .unwrap_or_default(),
         };
         html! {
             if !lines.is_empty() {
@@ -171,6 +178,8 @@ impl<'a> Page<'a> {
         }
     }
 
+    /// The buttons that open the cluster in the simulation, and that give the report as text for a
+    /// ticket.
     fn actions(&self, has_picture: bool) -> Html {
         let button = |task: &'static str, text: &'static str| {
             html! { <button type="button" class="second-choice" data-do={task}>{ text }</button> }
@@ -196,7 +205,8 @@ fn notices(lines: Vec<String>, lang: Lang) -> Html {
     }
 }
 
-/// A text with the full stop that a line of a terminal does without. A bare query gets none.
+/// Renders a line written for a terminal as a sentence, adding the full stop. A line with an SQL
+/// query gets none.
 fn sentence(text: &str, lang: Lang) -> Html {
     if text.ends_with(['.', '。', ':', '：', ';']) || text.contains("SELECT ") {
         return terms::with_code(text);

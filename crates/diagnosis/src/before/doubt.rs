@@ -1,80 +1,66 @@
-//! Which voters an answer may count on: only those that no finding is about. A code is in doubt
-//! unless it is declared harmless here, so a new one makes the answers more cautious.
+//! Decides which voters the safety check of a command may rely on. A peer is *in doubt* if a
+//! finding concerns it, unless that kind of finding is known to leave running voters able to vote.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim::StoreId;
-use sim::health::{Code, Facts, Severity};
+use sim::health::{Code, Facts};
 
-use crate::findings::Finding;
-
-/// The faults that leave every running voter able to vote.
-const HARMLESS: [Code; 13] = [
-    // The store is emptied, or gets nothing new.
-    Code::EvictLeader,
-    Code::LowSpace,
-    Code::StoreOffline,
-    Code::OfflineAtRisk,
-    // These hold back PD, or concern no voter.
-    Code::SchedulingHalted,
-    Code::LimitZero,
-    Code::TiflashMissing,
-    // These are counted by their own state: silent stores, and members of PD.
-    Code::StoreDown,
-    Code::StartRefused,
-    Code::RecoveryFailed,
-    Code::RecoveryRunning,
-    Code::PdMemberDown,
-    Code::PdNoMajority,
-];
+use crate::findings::{CodeTraits, Finding};
 
 fn is_harmless(code: Code) -> bool {
-    code.severity() == Severity::Note || HARMLESS.contains(&code)
+    CodeTraits::from_code(code).voters_can_vote
 }
 
-/// The faults that some store has, where the files do not show which.
+/// The findings that can affect voters, but for which the files name neither a store nor a Region.
 pub(super) fn unplaced(findings: &[Finding]) -> impl Iterator<Item = &Finding> {
-    findings
-        .iter()
-        .filter(|it| !is_harmless(it.code) && it.stores.is_empty() && it.regions.is_empty())
+    findings.iter().filter(|finding| {
+        !is_harmless(finding.code) && finding.stores.is_empty() && finding.regions.is_empty()
+    })
 }
 
-/// Marks the peers that findings put in doubt: those in a finding's Regions, or all of a store if
-/// it names no Region. Returns the running stores that are in doubt as a whole, each with a reason.
+/// Marks the peers on each finding's running stores as in doubt: in the finding's Regions, or in
+/// all Regions if it names none. Returns the stores that are in doubt as a whole, each with the
+/// finding's code.
 pub(super) fn mark(facts: &mut Facts<'_>, findings: &[Finding]) -> BTreeMap<StoreId, Code> {
-    let mut marks = BTreeMap::from_iter(facts.peers.iter().map(|(id, it)| (*id, *it)));
-    let mut unfit = BTreeMap::new();
+    let mut peers = BTreeMap::from_iter(facts.peers.iter().map(|(id, peer)| (*id, *peer)));
+    let mut unreliable_stores = BTreeMap::new();
     for finding in findings.iter().filter(|finding| !is_harmless(finding.code)) {
         let stores = at_fault(facts, finding);
         if stores.is_empty() {
             continue;
         }
-        let is_whole = finding.regions.is_empty();
-        if is_whole {
-            unfit.extend(stores.iter().map(|store| (*store, finding.code)));
+
+        let concerns_whole_store = finding.regions.is_empty();
+        if concerns_whole_store {
+            unreliable_stores.extend(stores.iter().map(|store| (*store, finding.code)));
         }
-        for region in facts.regions.iter().map(|it| it.region) {
-            if is_whole || finding.regions.binary_search(&region.id).is_ok() {
+        for region in facts.regions.iter().map(|facts| facts.region) {
+            if concerns_whole_store || finding.regions.binary_search(&region.id).is_ok() {
                 for peer in region.peers.iter().filter(|peer| stores.contains(&peer.store)) {
-                    marks.entry(peer.id).or_default().is_in_doubt = true;
+                    peers.entry(peer.id).or_default().is_in_doubt = true;
                 }
             }
         }
     }
-    facts.peers = marks.into_iter().collect();
-    unfit
+
+    facts.peers = peers.into_iter().collect();
+    unreliable_stores
 }
 
-/// The running stores of a finding. The log of a store that is cut off blames all the others, so
-/// down peers tell the sides apart.
+/// The running stores that a finding blames.
 fn at_fault(facts: &Facts<'_>, finding: &Finding) -> BTreeSet<StoreId> {
     let running = finding.stores.iter().filter(|store| facts.runs(**store) == Some(true));
     let named = BTreeSet::from_iter(running.copied());
     if !matches!(finding.code, Code::NetworkFault | Code::StoreBlacklisted) {
         return named;
     }
-    let peers = facts.regions.iter().flat_map(|it| &it.region.peers);
-    let down = peers.filter(|it| named.contains(&it.store) && facts.peer(it.id).down_s.is_some());
-    let down = BTreeSet::from_iter(down.map(|peer| peer.store));
-    if down.is_empty() { named } else { down }
+
+    // The log of a store that is cut off blames all the others. The side with the down peers is the
+    // one at fault.
+    let peers = facts.regions.iter().flat_map(|facts| &facts.region.peers);
+    let with_down_peers =
+        peers.filter(|peer| named.contains(&peer.store) && facts.peer(peer.id).down_s.is_some());
+    let with_down_peers = BTreeSet::from_iter(with_down_peers.map(|peer| peer.store));
+    if with_down_peers.is_empty() { named } else { with_down_peers }
 }

@@ -1,4 +1,5 @@
-//! The command that an operator asks about, and the stores that it means.
+//! Parses the command that `--before` asks about into its effect on the cluster, and finds the
+//! stores that it selects. Most commands are read with the grammar of the simulation's console.
 
 use std::collections::BTreeSet;
 
@@ -11,16 +12,18 @@ use text::{Lang, text};
 
 use cluster_files::{Snapshot, Store};
 
-/// A command that [`Gate`](super::Gate) can answer for.
+/// A command whose safety can be checked.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Intent {
     pub(super) text: String,
     pub(super) action: Action,
+    /// The target release, if the command is an upgrade.
     pub(super) upgrades_to: Option<Release>,
     /// Whether queries on TiFlash may fail while a rolling restart is at their only replica.
     pub accepts_tiflash_pause: bool,
 }
 
+/// The effect of a command, as far as it matters for safety.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Action {
     /// Stops or restarts stores at the same time.
@@ -44,9 +47,11 @@ pub(super) enum Action {
     },
 }
 
+/// The nodes that a command names.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Selection {
     Stores(Vec<StoreId>),
+    /// TiUP's `-N` and `-R`.
     Nodes(Nodes),
     /// A machine, or a Pod.
     Host(String),
@@ -56,27 +61,28 @@ impl Intent {
     /// Reads a command of the console, or one of the others that stop a machine or a node.
     ///
     /// # Errors
-    /// The reason why it is no such command.
+    /// Returns a translated message if the line is not a supported command.
     pub fn parse(line: &str, lang: Lang) -> Result<Intent, String> {
         let text = line.trim().to_owned();
         let (action, upgrades_to) = match beside_console(&text) {
             Some(action) => (action, None),
             None => {
                 let command = of_console(&text, lang)?;
-                let release = command.upgraded_to();
-                (action(command).ok_or_else(|| text!(lang, "before-unsupported"))?, release)
+                let upgrades_to = command.upgraded_to();
+                let effect = action(command).ok_or_else(|| text!(lang, "before-unsupported"))?;
+                (effect, upgrades_to)
             }
         };
         Ok(Intent { text, action, upgrades_to, accepts_tiflash_pause: false })
     }
 
-    /// Whether it is a command of TiUP that does not name the cluster of this name.
+    /// Whether it is a TiUP command for another cluster than the one called `name`.
     pub(super) fn is_for_other(&self, name: &str) -> bool {
         self.text.starts_with("tiup ") && self.text.split_whitespace().all(|word| word != name)
     }
 }
 
-/// The commands that the console does not have.
+/// Parses the supported commands that the console does not have; `None` for any other line.
 fn beside_console(line: &str) -> Option<Action> {
     let words = Vec::from_iter(line.split_whitespace());
     let host = match words[..] {
@@ -94,33 +100,37 @@ fn beside_console(line: &str) -> Option<Action> {
     Some(Action::Stop(Selection::Host(host.to_owned())))
 }
 
-/// The command of the console that does the same to the nodes.
+/// Parses a line as a command of the console, after rewriting the forms that the console lacks into
+/// commands with the same effect on the nodes.
 fn of_console(line: &str, lang: Lang) -> Result<Command, String> {
     let line = match Vec::from_iter(line.split_whitespace())[..] {
         // The console does not keep which members of PD `stop` selects.
         ["tiup", "cluster", "stop", ref rest @ ..] => {
             format!("tiup cluster restart {}", rest.join(" "))
         }
+        // `patch` restarts nodes as `reload` does.
         ["tiup", "cluster", "patch", name, _package, ref flags @ ..] => {
             let flags = flags.join(" ").replace("--overwrite", "");
             format!("tiup cluster reload {name} {}", flags.replace("--offline", "--skip-restart"))
         }
-        // Labels only say how far apart PD should place the replicas.
+        // Drop `LOCATION LABELS`, which only says how far apart PD should place TiFlash replicas.
         _ => {
-            let labels = line.to_ascii_uppercase().rfind(" LOCATION LABELS ");
-            line[..labels.unwrap_or(line.len())].to_owned()
+            let clause_start = line.to_ascii_uppercase().rfind(" LOCATION LABELS ");
+            line[..clause_start.unwrap_or(line.len())].to_owned()
         }
     };
+
     let unsupported = text!(lang, "before-unsupported");
     match ::commands::parse(&line) {
         Ok(Request::Command(command)) => Ok(command),
         Ok(Request::Query(_) | Request::Wait(_)) => Err(unsupported),
-        // The nearest command of the console is none that could be asked about.
+        // The parser's error would suggest a console command, which cannot be checked either.
         Err(error) if matches!(error.problem, Problem::NotModelled(_)) => Err(unsupported),
         Err(error) => Err(format!("{unsupported}\n{error}")),
     }
 }
 
+/// The effect of a console command; `None` if there is no safety check for it.
 #[expect(clippy::wildcard_enum_match_arm, reason = "a few commands out of all")]
 fn action(command: Command) -> Option<Action> {
     Some(match command {
@@ -165,40 +175,52 @@ fn action(command: Command) -> Option<Action> {
 }
 
 impl Selection {
-    /// The stores that are meant, and the names that match none.
-    pub(super) fn stores(&self, input: &Snapshot) -> (Vec<StoreId>, Vec<String>) {
+    /// Returns the selected stores, ascending, and the names that match no store.
+    pub(super) fn stores(&self, snapshot: &Snapshot) -> (Vec<StoreId>, Vec<String>) {
         // A Tombstone may have had the address of a store in service.
-        let all = || input.stores.values().filter(|it| it.status != Some(StoreStatus::Tombstone));
-        let (mut stores, mut unmatched) = (BTreeSet::new(), Vec::new());
-        let mut add = |name: String, found: Vec<&Store>| {
-            unmatched.extend(found.is_empty().then_some(name));
-            stores.extend(found.iter().map(|store| store.meta.id));
+        let in_service = || {
+            snapshot.stores.values().filter(|store| store.status != Some(StoreStatus::Tombstone))
         };
+        let mut stores = BTreeSet::new();
+        let mut unmatched = Vec::new();
+        let mut add_matches = |name: String, matches: Vec<&Store>| {
+            if matches.is_empty() {
+                unmatched.push(name);
+            }
+            stores.extend(matches.iter().map(|store| store.meta.id));
+        };
+
         match self {
             Selection::Stores(ids) => {
-                ids.iter().for_each(|id| add(id.to_string(), Vec::from_iter(input.stores.get(id))));
+                for id in ids {
+                    add_matches(id.to_string(), Vec::from_iter(snapshot.stores.get(id)));
+                }
             }
             Selection::Host(host) => {
-                let found = Vec::from_iter(all().filter(|it| is_on(host, &it.meta.address)));
-                let mut members = input.pd_members.keys().chain(&input.listed_pd_members);
-                if !found.is_empty() || !members.any(|id| is_on(host, id)) {
-                    add(host.clone(), found);
+                let matches =
+                    Vec::from_iter(in_service().filter(|store| is_on(host, &store.meta.address)));
+                // A host that runs only PD has no store, and is not a mistake.
+                let mut pd_members = snapshot.pd_members.keys().chain(&snapshot.listed_pd_members);
+                if !matches.is_empty() || !pd_members.any(|id| is_on(host, id)) {
+                    add_matches(host.clone(), matches);
                 }
             }
             Selection::Nodes(nodes) => {
-                let (ids, roles) = nodes.filters();
-                let has_role =
-                    |it: &&Store| roles.is_empty() || roles.contains(&Role::of(it.meta.engine));
-                for id in ids.iter().filter(|id| !is_pd(id)) {
-                    let is_meant = |store: &&Store| has_role(store) && is_node(store, id);
-                    let mut found = Vec::from_iter(all().filter(is_meant));
-                    if found.is_empty() {
-                        found.extend(input.stores.values().filter(is_meant));
+                let (node_ids, roles) = nodes.filters();
+                let has_role = |store: &&Store| {
+                    roles.is_empty() || roles.contains(&Role::of(store.meta.engine))
+                };
+                for id in node_ids.iter().filter(|id| !is_pd(id)) {
+                    let is_selected = |store: &&Store| has_role(store) && is_node(store, id);
+                    let mut matches = Vec::from_iter(in_service().filter(is_selected));
+                    if matches.is_empty() {
+                        matches.extend(snapshot.stores.values().filter(is_selected));
                     }
-                    add(id.clone(), found);
+                    add_matches(id.clone(), matches);
                 }
-                stores
-                    .extend(all().filter(has_role).filter(|_| ids.is_empty()).map(|it| it.meta.id));
+                if node_ids.is_empty() {
+                    stores.extend(in_service().filter(has_role).map(|store| store.meta.id));
+                }
             }
         }
         (stores.into_iter().collect(), unmatched)
@@ -226,14 +248,19 @@ impl Selection {
     }
 }
 
-/// The address of a Pod begins with its name, and goes on with a service such as `basic-tikv-peer`.
+/// Whether an address is on a machine or a Pod. A Pod's address is its name, followed by a service
+/// such as `basic-tikv-peer`.
 fn is_on(host: &str, address: &str) -> bool {
-    let own = host_and_port(address).0.trim_matches(['[', ']']);
-    own == host.trim_matches(['[', ']'])
-        || own.split_once('.').is_some_and(|(pod, rest)| pod == host && rest.contains("-peer"))
+    let (address_host, _port) = host_and_port(address);
+    let address_host = address_host.trim_matches(['[', ']']);
+    address_host == host.trim_matches(['[', ']'])
+        || address_host
+            .split_once('.')
+            .is_some_and(|(pod, rest)| pod == host && rest.contains("-peer"))
 }
 
+/// Whether `id` is the store's address, or its node ID in TiUP.
 fn is_node(store: &Store, id: &str) -> bool {
-    let usual = || node_id(store.meta.engine, &store.meta.address);
-    store.meta.address == id || store.node.clone().unwrap_or_else(usual) == id
+    let default_id = || node_id(store.meta.engine, &store.meta.address);
+    store.meta.address == id || store.node.clone().unwrap_or_else(default_id) == id
 }

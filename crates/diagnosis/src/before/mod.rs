@@ -1,5 +1,10 @@
-//! Whether a command is safe to run on the cluster now. "Safe" needs complete files; "unsafe" needs
-//! only what they do show.
+//! `regionscope diagnose --before COMMAND`: whether a command is safe to run on the cluster now.
+//!
+//! [`ProposedCommand`] is the parsed command. [`SafetyVerdict::new`] runs the checks for its kind,
+//! and is the place to
+//! start reading. Each check adds *reasons*, which say safe, unknown or unsafe, and the worst
+//! reason is the verdict. "Safe" needs complete files from the cluster; "unsafe" needs only what
+//! they do show.
 
 mod doubt;
 mod intent;
@@ -14,7 +19,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use text::{Lang, list, text};
 
 use crate::words::{issue_words, name};
-use sim::health::{Code, Facts, HealthIssue, RegionFacts, Scope, Space, TableFacts};
+use sim::health::{Code, Facts, HealthIssue, Scope, Space, TableFacts};
 use sim::sorted::Order;
 use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
@@ -32,7 +37,7 @@ use cluster_files::Snapshot;
 /// How many issues of a table are spelled out.
 const MOST_ISSUES: usize = 10;
 
-/// The answer, the best first.
+/// The possible answers, from best to worst.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Safety {
     /// The files are complete, and nothing in them speaks against it.
@@ -43,7 +48,7 @@ pub enum Safety {
     Unsafe,
 }
 
-/// The answer about one command.
+/// Whether one command is safe, and why.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Gate {
     /// The command as it was given.
@@ -54,6 +59,7 @@ pub struct Gate {
     pub reasons: Vec<Reason>,
 }
 
+/// The result of one check.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reason {
     /// The answer that it supports.
@@ -78,42 +84,21 @@ impl Safety {
 }
 
 impl Gate {
-    /// Answers for a command on the cluster of a report.
+    /// Checks a command against the cluster of a report.
     pub fn of(report: &Report<'_>, intent: &Intent) -> Gate {
-        let Report { input, lang, .. } = *report;
-        let mut facts = crate::facts::of(input);
+        let Report { input: snapshot, lang, .. } = *report;
+        let mut facts = crate::facts::of(snapshot);
         let unfit = doubt::mark(&mut facts, &report.findings);
-        let accepts_tiflash_pause = intent.accepts_tiflash_pause;
-        let reasons = Vec::new();
-        let mut check = Check { input, facts: &facts, unfit, accepts_tiflash_pause, lang, reasons };
+        let mut check = Check {
+            snapshot,
+            facts: &facts,
+            unfit,
+            accepts_tiflash_pause: intent.accepts_tiflash_pause,
+            lang,
+            reasons: Vec::new(),
+        };
 
-        // Some reasons hold whatever the command does.
-        let is_known = facts.stores.values().all(|store| store.runs().is_some());
-        if !facts.knows_stores || !facts.knows_regions || !is_known {
-            check.say(Safety::Unknown, text!(lang, "before-incomplete"));
-        } else if !report.allows_all_clear() {
-            check.say(Safety::Unknown, text!(lang, "before-unread"));
-        }
-        if facts.is_recovering() {
-            check.say(Safety::Unsafe, text!(lang, "before-recovering"));
-        }
-        // A store that crashes again and again is mostly Up, and its log does not name it.
-        for finding in doubt::unplaced(&report.findings) {
-            let finding = finding.summary(lang);
-            check.say(Safety::Unknown, text!(lang, "before-unplaced", finding));
-        }
-        if let Some(name) = input.cluster_name.as_ref().filter(|name| intent.is_for_other(name)) {
-            check.say(Safety::Unknown, text!(lang, "before-other-cluster", name));
-        }
-        if let Some((release, own)) = intent.upgrades_to.zip(input.release())
-            && release < own
-        {
-            check.say(Safety::Unsafe, text!(lang, "before-downgrade", own = input.name_of(own)));
-        }
-        if report.findings.iter().any(|finding| finding.code == Code::PdNoMajority) {
-            check.say(Safety::Unsafe, text!(lang, "before-pd-is-out"));
-        }
-
+        check.check_preconditions(report, intent);
         match &intent.action {
             Action::Stop(nodes) => {
                 check.on_nodes(nodes, stop::together, pd::together);
@@ -136,6 +121,7 @@ impl Gate {
             Action::RemoveTombstones => check.remove_tombstones(),
             Action::SetTiflashReplica { table, count } => check.set_tiflash(table, *count),
         }
+
         let mut reasons = check.reasons;
         let safety = reasons.iter().map(|reason| reason.safety).max().unwrap_or(Safety::Unknown);
         // A reassurance would mislead beside a worse answer.
@@ -155,26 +141,33 @@ impl Gate {
     }
 }
 
-/// Whether some tables want this many TiFlash replicas already, and are served by as many. Whoever
-/// repeats the statement for a replica that is missing has to learn why it will not come.
+/// Whether the tables `ids` already ask for `count` TiFlash replicas, and all of them work. The
+/// statement then changes nothing. If a replica is missing, the operator has to be told why
+/// instead.
 fn has_replicas(facts: &Facts<'_>, ids: &[TableId], count: u64) -> bool {
-    let is_meant = |table: &&TableFacts| ids.contains(&table.id);
-    let is_ready =
-        |it: &TableFacts| (it.tiflash_replicas, it.is_tiflash_ready) == (Some(count), Some(true));
-    let is_served = |it: &RegionFacts<'_>| {
-        let serving = it.region.peers.iter().filter(|peer| facts.serves_tiflash(**peer));
-        serving.count() as u64 >= count && has_healthy_majority(facts, it, &[])
+    let is_named = |table: &TableFacts| ids.contains(&table.id);
+    let is_ready = |table: &&TableFacts| {
+        is_named(table)
+            && table.tiflash_replicas == Some(count)
+            && table.is_tiflash_ready == Some(true)
     };
-    let has_rows = |it: &&RegionFacts<'_>| facts.tiflash_tables_of(it).any(|it| is_meant(&it));
-    facts.tables.iter().filter(is_meant).filter(|table| is_ready(table)).count() == ids.len()
-        && facts.regions.iter().filter(has_rows).all(is_served)
+    if facts.tables.iter().filter(is_ready).count() != ids.len() {
+        return false;
+    }
+
+    let mut regions =
+        facts.regions.iter().filter(|region| facts.tiflash_tables_of(region).any(is_named));
+    regions.all(|region| {
+        let serving = region.region.peers.iter().filter(|peer| facts.serves_tiflash(**peer));
+        serving.count() as u64 >= count && has_healthy_majority(facts, region, &[])
+    })
 }
 
-/// One answer while its reasons are collected.
+/// Collects the reasons for one verdict.
 struct Check<'a> {
-    input: &'a Snapshot,
+    snapshot: &'a Snapshot,
     facts: &'a Facts<'a>,
-    /// The stores that report to PD and are not counted on, each with the finding that says why.
+    /// The stores that report to PD but cannot be relied on, each with the finding that says why.
     unfit: BTreeMap<StoreId, Code>,
     accepts_tiflash_pause: bool,
     lang: Lang,
@@ -182,18 +175,60 @@ struct Check<'a> {
 }
 
 impl Check<'_> {
+    /// The checks that apply to every command.
+    fn check_preconditions(&mut self, report: &Report<'_>, intent: &Intent) {
+        let Check { snapshot, facts, lang, .. } = *self;
+        let knows_liveness = facts.stores.values().all(|store| store.runs().is_some());
+        if !facts.knows_stores || !facts.knows_regions || !knows_liveness {
+            self.say(Safety::Unknown, text!(lang, "before-incomplete"));
+        } else if !report.allows_all_clear() {
+            self.say(Safety::Unknown, text!(lang, "before-unread"));
+        }
+        if facts.is_recovering() {
+            self.say(Safety::Unsafe, text!(lang, "before-recovering"));
+        }
+
+        // A store that crashes again and again is mostly Up, and its log does not name it.
+        for finding in doubt::unplaced(&report.findings) {
+            let finding = finding.summary(lang);
+            self.say(Safety::Unknown, text!(lang, "before-unplaced", finding));
+        }
+
+        if let Some(name) = &snapshot.cluster_name
+            && intent.is_for_other(name)
+        {
+            self.say(Safety::Unknown, text!(lang, "before-other-cluster", name));
+        }
+        if let Some((target, current)) = intent.upgrades_to.zip(snapshot.release())
+            && target < current
+        {
+            self.say(
+                Safety::Unsafe,
+                text!(lang, "before-downgrade", own = snapshot.name_of(current)),
+            );
+        }
+        if report.findings.iter().any(|finding| finding.code == Code::PdNoMajority) {
+            self.say(Safety::Unsafe, text!(lang, "before-pd-is-out"));
+        }
+    }
+
     fn say(&mut self, safety: Safety, text: String) {
         self.say_of(safety, text, &[], &[]);
     }
 
+    /// Adds a reason that concerns some stores and Regions, and names those Regions' tables. A
+    /// duplicate is dropped.
     fn say_of(&mut self, safety: Safety, text: String, stores: &[StoreId], regions: &[RegionId]) {
         let regions: BTreeSet<RegionId> = regions.iter().copied().collect();
-        let hit = self.facts.regions.iter().filter(|facts| regions.contains(&facts.region.id));
-        let tables: BTreeSet<TableId> =
-            hit.flat_map(|it| self.facts.tables_of(it)).map(|it| it.id).collect();
-        let tables = self.input.names_of(&Vec::from_iter(tables), self.lang);
-        let (stores, regions) = (stores.to_vec(), regions.into_iter().collect());
-        let reason = Reason { safety, text, stores, regions, tables };
+        let affected = self.facts.regions.iter().filter(|facts| regions.contains(&facts.region.id));
+        let tables: BTreeSet<TableId> = affected
+            .flat_map(|region| self.facts.tables_of(region))
+            .map(|table| table.id)
+            .collect();
+        let tables = self.snapshot.names_of(&Vec::from_iter(tables), self.lang);
+
+        let regions = regions.into_iter().collect();
+        let reason = Reason { safety, text, stores: stores.to_vec(), regions, tables };
         if !self.reasons.contains(&reason) {
             self.reasons.push(reason);
         }
@@ -201,10 +236,12 @@ impl Check<'_> {
 
     /// Stores as an operator knows them: `TiKV 1 (10.0.1.1:20160)`.
     fn described(&self, stores: &[StoreId]) -> String {
-        let stores = stores.iter().map(|store| self.input.described(*store, self.lang));
+        let stores = stores.iter().map(|store| self.snapshot.described(*store, self.lang));
         list(self.lang, &stores.collect::<Vec<_>>())
     }
 
+    /// Checks a command that takes `nodes` away: their stores with `check_stores`, and PD's members
+    /// with `check_pd`.
     fn on_nodes(
         &mut self,
         nodes: &Selection,
@@ -212,7 +249,7 @@ impl Check<'_> {
         check_pd: fn(&mut Check<'_>, &Selection),
     ) {
         let lang = self.lang;
-        let (stores, unmatched) = nodes.stores(self.input);
+        let (stores, unmatched) = nodes.stores(self.snapshot);
         for node in unmatched {
             self.say(Safety::Unknown, text!(lang, "before-no-such-node", node));
         }
@@ -222,20 +259,24 @@ impl Check<'_> {
         }
         check_pd(self, nodes);
         if nodes.names_tidb() {
+            // TiDB servers are not checked. That decides the answer only if no store was checked.
             let safety = if stores.is_empty() { Safety::Unknown } else { Safety::Safe };
             self.say(safety, text!(lang, "before-tidb"));
         }
     }
 
-    /// Names the running stores that were not counted on, other than those that go `away`.
+    /// Names the running stores that the checks did not rely on, except those that go `away`
+    /// anyway.
     fn mention_unfit(&mut self, safety: Safety, away: &[StoreId]) {
         for (id, code) in self.unfit.clone().into_iter().filter(|(id, _)| !away.contains(id)) {
-            let (store, finding) = (self.described(&[id]), name(code, self.lang));
+            let store = self.described(&[id]);
+            let finding = name(code, self.lang);
             self.say_of(safety, text!(self.lang, "before-unfit", store, finding), &[id], &[]);
         }
     }
 
-    /// TiUP fails at a machine that it cannot reach, which stops the command and does no harm.
+    /// Warns of machines that may be dead. TiUP fails at a machine that it cannot reach, which
+    /// stops the command but does no harm.
     fn mention_dead_machines(&mut self) {
         let silent = self.facts.stores.values().filter(|store| store.is_silent());
         let silent = Vec::from_iter(silent.map(|store| store.meta.id));
@@ -243,14 +284,14 @@ impl Check<'_> {
             let text = text!(self.lang, "before-dead-machines", stores = self.described(&silent));
             self.say_of(Safety::Safe, text, &silent, &[]);
         }
-        if let Some(warning) = tombstone_warning(self.input, self.lang) {
+        if let Some(warning) = tombstone_warning(self.snapshot, self.lang) {
             self.say(Safety::Safe, warning);
         }
     }
 
     /// Unsafe recovery is never safe: no file shows that the data of a store is lost for good.
     fn give_up(&mut self, stores: &[StoreId], majorities: Majorities) {
-        let (facts, lang) = (self.facts, self.lang);
+        let Check { facts, lang, .. } = *self;
         let living = stores.iter().copied().filter(|store| facts.runs(*store) == Some(true));
         let living = Vec::from_iter(living);
         if !living.is_empty() {
@@ -265,14 +306,17 @@ impl Check<'_> {
         }
     }
 
+    /// Erasing the records of Tombstones is unsafe while Regions have peers on them: other stores
+    /// would look up their addresses without end.
     fn remove_tombstones(&mut self) {
-        let (facts, lang) = (self.facts, self.lang);
+        let Check { facts, lang, .. } = *self;
         // A store without a record may be a Tombstone that `pd-ctl store` leaves out.
         let is_tombstone = |store: StoreId| match facts.stores.get(&store) {
             Some(store) => store.is_removed(),
             None => facts.knows_stores && !facts.knows_tombstones,
         };
-        let (mut stores, mut regions) = (BTreeSet::new(), Vec::new());
+        let mut stores = BTreeSet::new();
+        let mut regions = Vec::new();
         for region in facts.regions.iter().map(|facts| facts.region) {
             for peer in region.peers.iter().filter(|peer| is_tombstone(peer.store)) {
                 stores.insert(peer.store);
@@ -280,80 +324,94 @@ impl Check<'_> {
             }
         }
         let stores = Vec::from_iter(stores);
-        match stores.is_empty() {
-            true => {
-                self.say(Safety::Safe, text!(lang, "before-no-members"));
-                let has_none =
-                    facts.knows_tombstones && !facts.stores.values().any(|it| it.is_removed());
-                let is_fixed =
-                    facts.knobs.is_some() && bugs::LOOKUP_LOOP.if_in(self.input).is_none();
-                if !has_none && !is_fixed {
-                    self.say(Safety::Safe, text!(lang, "before-stop-tombstones"));
-                }
-            }
-            false => {
-                let text =
-                    text!(lang, "before-members-on-tombstones", stores = list(lang, &stores));
-                self.say_of(Safety::Unsafe, text, &stores, &regions);
-            }
+        if !stores.is_empty() {
+            let text = text!(lang, "before-members-on-tombstones", stores = list(lang, &stores));
+            self.say_of(Safety::Unsafe, text, &stores, &regions);
+            return;
+        }
+        self.say(Safety::Safe, text!(lang, "before-no-members"));
+
+        // A Tombstone whose process still runs can start such lookups too (tikv#17875).
+        let has_no_tombstones =
+            facts.knows_tombstones && !facts.stores.values().any(|store| store.is_removed());
+        let is_fixed = facts.knobs.is_some() && bugs::LOOKUP_LOOP.if_in(self.snapshot).is_none();
+        if !has_no_tombstones && !is_fixed {
+            self.say(Safety::Safe, text!(lang, "before-stop-tombstones"));
         }
     }
 
-    /// The health check that `precheck` runs on a simulated cluster.
+    /// Checks `ALTER TABLE table SET TIFLASH REPLICA count`.
     fn set_tiflash(&mut self, table: &str, count: u64) {
-        let (input, facts, lang) = (self.input, self.facts, self.lang);
+        let Check { snapshot, facts, lang, .. } = *self;
         let mut ids = match table.split_once('.') {
-            Some((database, name)) => input.table_named(Some(database), name),
-            None => input.table_named(None, table),
+            Some((database, name)) => snapshot.table_named(Some(database), name),
+            None => snapshot.table_named(None, table),
         };
-        let names: BTreeSet<_> = ids.iter().map(|id| input.whole_table(*id)).collect();
+        let names: BTreeSet<_> = ids.iter().map(|id| snapshot.whole_table(*id)).collect();
         if names.len() != 1 {
             return self.say(
                 Safety::Unknown,
                 text!(lang, "before-no-such-table", table, query = TABLE_NAMES),
             );
         }
-        // Removing every learner is what rids a Region of dead ones, so it never has to wait.
+
+        // Removing every learner is how a Region gets rid of dead ones, so it is always allowed.
         if count == 0 {
             return self.say(Safety::Safe, text!(lang, "before-drops-replicas"));
         }
+
         // A partitioned table has no rows under its own ID.
         if ids.len() > 1 {
-            ids.retain(|id| input.partitions.contains_key(id));
+            ids.retain(|id| snapshot.partitions.contains_key(id));
         }
         if has_replicas(facts, &ids, count) {
             return self.say(Safety::Safe, text!(lang, "before-no-change", count));
         }
-        let mut issues = facts.issues_within(Scope::Table(ids[0]), &ids);
+
+        self.check_table_health(&ids);
+        self.check_tiflash_space(count);
+        self.mention_unfit(Safety::Unknown, &[]);
+        self.say(Safety::Safe, text!(lang, "before-table-healthy"));
+        self.mention_settings();
+    }
+
+    /// Runs the health check of the console's `precheck` on a table, given as its ID or those of
+    /// its partitions. Every issue makes a change of its TiFlash replicas unsafe.
+    fn check_table_health(&mut self, ids: &[TableId]) {
+        let Check { facts, lang, .. } = *self;
+        let mut issues = facts.issues_within(Scope::Table(ids[0]), ids);
         // A real cluster always has some operator running. A recovery has a reason of its own.
-        issues.retain(|it| {
-            !matches!(it, HealthIssue::OperatorUnderWay { .. } | HealthIssue::RecoveryRuns(_))
+        issues.retain(|issue| {
+            !matches!(issue, HealthIssue::OperatorUnderWay { .. } | HealthIssue::RecoveryRuns(_))
         });
+
         for issue in issues.iter().take(MOST_ISSUES) {
-            let (store, region) = (issue.store(), issue.region());
-            self.say_of(
+            let text = issue_words(issue, lang);
+            self.say_of(Safety::Unsafe, text, issue.store().as_slice(), issue.region().as_slice());
+        }
+        if issues.len() > MOST_ISSUES {
+            self.say(
                 Safety::Unsafe,
-                issue_words(issue, lang),
-                store.as_slice(),
-                region.as_slice(),
+                text!(lang, "evidence-more", more = issues.len() - MOST_ISSUES),
             );
         }
-        if let more @ 1.. = issues.len().saturating_sub(MOST_ISSUES) {
-            self.say(Safety::Unsafe, text!(lang, "evidence-more", more));
-        }
+    }
+
+    /// Each of `count` replicas needs a TiFlash store of its own with free space.
+    fn check_tiflash_space(&mut self, count: u64) {
+        let Check { facts, lang, .. } = *self;
         let spaces = || facts.in_service(Engine::TiFlash).map(|store| store.space);
+        // A store with unknown space (`None`) counts as usable here.
         let stores = spaces().filter(|space| *space <= Some(Space::Enough)).count() as u64;
         if stores < count && facts.knows_stores {
             self.say(Safety::Unsafe, text!(lang, "before-few-tiflash-stores", count, stores));
         } else if spaces().any(|space| space.is_none()) {
             self.say(Safety::Unknown, text!(lang, "before-space-unknown"));
         }
-        self.mention_unfit(Safety::Unknown, &[]);
-        self.say(Safety::Safe, text!(lang, "before-table-healthy"));
-        self.mention_settings();
     }
 
-    /// A limit delays a change and does no harm, so it does not decide the answer.
+    /// Names a setting that keeps PD from moving replicas. It only delays a change, so it does not
+    /// decide the answer.
     fn mention_settings(&mut self) {
         if let Some(cause) = settings::holding_back(self.facts, self.lang) {
             self.say(Safety::Safe, text!(self.lang, "before-waits", cause));

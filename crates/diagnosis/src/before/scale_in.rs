@@ -1,20 +1,23 @@
-//! Whether PD can move every replica off some stores.
+//! The safety checks for a scale-in: whether PD can move every replica off the leaving stores.
 
 use std::collections::BTreeSet;
 
 use sim::disk::GIB;
+use sim::health::Facts;
 use sim::health::{Leader, RegionFacts, Space, StoreFacts};
 use sim::ids::MINUTE;
 use sim::region::{Peer, PeerRole};
-use sim::store::{Engine, StoreStatus};
+use sim::store::{Engine, StoreMeta, StoreStatus};
 use sim::{RegionId, StoreId};
 use text::{list, text};
 
 use super::{Check, Safety, has_healthy_majority, rooms, stop};
+use crate::facts::regions_on;
 use crate::findings::placement::{Blockage, with_status};
 
+/// Checks that the `stores` would become Tombstone if they were taken offline.
 pub(super) fn drain(check: &mut Check<'_>, stores: &[StoreId]) {
-    let (input, lang) = (check.input, check.lang);
+    let Check { snapshot, lang, .. } = *check;
     let is_removed = |id: &StoreId| check.facts.stores.get(id).is_some_and(StoreFacts::is_removed);
     let (removed, stores): (Vec<StoreId>, Vec<StoreId>) =
         stores.iter().copied().partition(is_removed);
@@ -25,38 +28,22 @@ pub(super) fn drain(check: &mut Check<'_>, stores: &[StoreId]) {
         return;
     }
     let stores = &stores[..];
+
+    // Ask PD's rule checker about the cluster as it would be with these stores Offline.
     let facts = with_status(check.facts, stores, StoreStatus::Offline);
-    let is_there =
-        |it: &&RegionFacts<'_>| it.region.peers.iter().any(|peer| stores.contains(&peer.store));
-    let regions = || facts.regions.iter().filter(is_there);
-    let is_stuck = |it: &&RegionFacts<'_>| {
-        it.leader == Leader::Unreported || !has_healthy_majority(&facts, it, &[])
-    };
-    let stuck: Vec<RegionId> = regions().filter(is_stuck).map(|facts| facts.region.id).collect();
-    let mut causes = Vec::new();
-    causes.extend(
-        (!stuck.is_empty()).then(|| text!(lang, "cause-unavailable", regions = list(lang, &stuck))),
-    );
-    if facts.knows_stores {
-        let is_theirs = |store: &StoreId| stores.contains(store);
-        let blockage = Blockage::of(&facts, regions()).only(|it| it.leaving.iter().any(is_theirs));
-        let is_kept = blockage.kept.iter().any(|(_, store)| is_theirs(store));
-        causes.extend(blockage.causes(&facts, lang));
-        causes.extend((is_kept && causes.is_empty()).then(|| text!(lang, "cause-kept")));
+    if mention_blockers(check, &facts, stores) {
+        return;
     }
-    if !causes.is_empty() {
-        check.say_of(Safety::Unsafe, text!(lang, "before-stays-offline"), stores, &stuck);
-        return causes
-            .into_iter()
-            .for_each(|cause| check.say_of(Safety::Unsafe, cause, stores, &[]));
-    }
-    // Without labels no rule can tell stores apart, and without rules any may.
-    let has_labels = input.stores.values().any(|it| !it.has_labels || !it.meta.labels.is_empty());
+
+    // Unknown placement rules matter only if labels or TiFlash let them tell stores apart.
+    let may_have_labels =
+        snapshot.stores.values().any(|store| !store.has_labels || !store.meta.labels.is_empty());
     let has_tiflash = stores.iter().any(|store| facts.engine(*store) == Some(Engine::TiFlash));
-    if !facts.knows_rules && (has_labels || has_tiflash && !facts.knows_tiflash) {
+    if !facts.knows_rules && (may_have_labels || has_tiflash && !facts.knows_tiflash) {
         check.say(Safety::Unknown, text!(lang, "before-rules-unknown"));
     }
-    if regions().next().is_some() {
+
+    if regions_on(&facts, stores).next().is_some() {
         doubtful_targets(check, stores);
         unfinished_moves(check, stores);
         room(check, stores);
@@ -67,94 +54,158 @@ pub(super) fn drain(check: &mut Check<'_>, stores: &[StoreId]) {
     check.mention_settings();
 }
 
-/// PD has nothing to move off a Tombstone. Its data is worth keeping only if it has voters of
-/// Regions without a majority, and no recovery has given it up.
+/// Adds the reasons why the `stores`, which are Offline in `facts`, would stay so for ever. Returns
+/// whether there are any.
+fn mention_blockers(check: &mut Check<'_>, facts: &Facts<'_>, stores: &[StoreId]) -> bool {
+    let lang = check.lang;
+    let mut causes = Vec::new();
+
+    // PD cannot change the peers of a Region without a working leader.
+    let unavailable: Vec<RegionId> = regions_on(facts, stores)
+        .filter(|region| {
+            region.leader == Leader::Unreported || !has_healthy_majority(facts, region, &[])
+        })
+        .map(|facts| facts.region.id)
+        .collect();
+    if !unavailable.is_empty() {
+        causes.push(text!(lang, "cause-unavailable", regions = list(lang, &unavailable)));
+    }
+
+    // The rule checker may find no place for a replica, or never remove the old peer.
+    if facts.knows_stores {
+        let is_leaving = |store: &StoreId| stores.contains(store);
+        let blockage = Blockage::of(facts, regions_on(facts, stores))
+            .only(|shortfall| shortfall.leaving.iter().any(is_leaving));
+        causes.extend(blockage.causes(facts, lang));
+        if causes.is_empty() && blockage.kept.iter().any(|(_, store)| is_leaving(store)) {
+            causes.push(text!(lang, "cause-kept"));
+        }
+    }
+
+    if causes.is_empty() {
+        return false;
+    }
+    check.say_of(Safety::Unsafe, text!(lang, "before-stays-offline"), stores, &unavailable);
+    for cause in causes {
+        check.say_of(Safety::Unsafe, cause, stores, &[]);
+    }
+    true
+}
+
+/// Checks the scale-in of stores that are Tombstone already. PD has nothing to move off them. Their
+/// data is worth keeping only if they have peers of Regions without a majority, and no recovery has
+/// given them up.
 fn tombstones(check: &mut Check<'_>, stores: &[StoreId]) {
-    let (facts, lang) = (check.facts, check.lang);
-    let is_given_up = |id: &StoreId| facts.recovery.iter().any(|shown| shown.named.contains(id));
-    let is_needed = |it: &&RegionFacts<'_>| {
-        it.region.peers.iter().any(|peer| stores.contains(&peer.store) && !is_given_up(&peer.store))
-            && !has_healthy_majority(facts, it, &[])
+    let Check { facts, lang, .. } = *check;
+    let is_given_up =
+        |id: &StoreId| facts.recovery.iter().any(|recovery| recovery.named.contains(id));
+    let is_on_tombstone = |peer: &Peer| stores.contains(&peer.store) && !is_given_up(&peer.store);
+    let needs_their_data = |region: &&RegionFacts<'_>| {
+        region.region.peers.iter().any(is_on_tombstone) && !has_healthy_majority(facts, region, &[])
     };
-    let needed = Vec::from_iter(facts.regions.iter().filter(is_needed).map(|it| it.region.id));
+    let regions =
+        Vec::from_iter(facts.regions.iter().filter(needs_their_data).map(|facts| facts.region.id));
+
     let described = check.described(stores);
-    if needed.is_empty() {
+    if regions.is_empty() {
         let text = text!(lang, "before-tombstones", stores = described);
         check.say_of(Safety::Safe, text, stores, &[]);
     } else {
         let text = text!(lang, "before-tombstones-needed", stores = described);
-        check.say_of(Safety::Unsafe, text, stores, &needed);
+        check.say_of(Safety::Unsafe, text, stores, &regions);
     }
 }
 
-/// `--force` is for stores that are dead already.
+/// Checks `scale-in --force`, which deletes the stores' data at once, and so is only for dead
+/// stores.
 pub(super) fn destroy(check: &mut Check<'_>, stores: &[StoreId]) {
     let facts = check.facts;
     let has_peers =
-        |store: &StoreId| facts.regions.iter().any(|it| it.region.peer_on(*store).is_some());
+        |store: &StoreId| facts.regions.iter().any(|facts| facts.region.peer_on(*store).is_some());
     let living = stores.iter().copied().filter(|id| facts.runs(*id) == Some(true) && has_peers(id));
     let living: Vec<StoreId> = living.collect();
-    if living.is_empty() {
-        // An Offline store never shows Down, so its last heartbeat has to tell.
-        let down_ms = check.input.config.max_store_down_ms.unwrap_or(30 * MINUTE);
-        let is_recent = |id: &StoreId| match facts.stores.get(id).map(|it| (it.status(), it)) {
-            Some((Some(StoreStatus::Disconnected), _)) => true,
-            Some((Some(StoreStatus::Offline), store)) => {
+    if !living.is_empty() {
+        let text = text!(check.lang, "before-forced", stores = check.described(&living));
+        check.say_of(Safety::Unsafe, text, &living, &[]);
+        stop::together(check, stores);
+        return;
+    }
+
+    // A store that is not Down yet may only fail to reach PD. An Offline store never shows Down, so
+    // its last heartbeat has to tell.
+    let down_ms = check.snapshot.config.max_store_down_ms.unwrap_or(30 * MINUTE);
+    let is_not_down_yet = |id: &StoreId| {
+        let Some(store) = facts.stores.get(id) else { return false };
+        match store.status() {
+            Some(StoreStatus::Disconnected) => true,
+            Some(StoreStatus::Offline) => {
                 !store.is_destroyed && store.silent_ms.is_none_or(|ms| ms < down_ms)
             }
             Some(_) | None => false,
-        };
-        let recent = Vec::from_iter(stores.iter().copied().filter(is_recent).filter(has_peers));
-        if !recent.is_empty() {
-            let text = text!(check.lang, "before-forced-silent", stores = check.described(&recent));
-            check.say_of(Safety::Unknown, text, &recent, &[]);
         }
-        check.say(Safety::Safe, text!(check.lang, "before-forced-deletes"));
-        return drain(check, stores);
+    };
+    let maybe_alive =
+        Vec::from_iter(stores.iter().copied().filter(is_not_down_yet).filter(has_peers));
+    if !maybe_alive.is_empty() {
+        let text =
+            text!(check.lang, "before-forced-silent", stores = check.described(&maybe_alive));
+        check.say_of(Safety::Unknown, text, &maybe_alive, &[]);
     }
-    let text = text!(check.lang, "before-forced", stores = check.described(&living));
-    check.say_of(Safety::Unsafe, text, &living, &[]);
-    stop::together(check, stores);
+
+    check.say(Safety::Safe, text!(check.lang, "before-forced-deletes"));
+    drain(check, stores);
 }
 
 /// Names the stores that PD may choose for a replica or a leader although they cannot take one now.
-/// With location labels, it also waits for a silent store that isolates best, instead of taking
+/// With location labels, PD also waits for a silent store that isolates best, instead of taking
 /// another. PD: `replica_strategy.go:SelectStoreToAdd`.
 fn doubtful_targets(check: &mut Check<'_>, leaving: &[StoreId]) {
     let facts = check.facts;
     let is_doubtful = |store: &&StoreFacts<'_>| {
-        let (id, engine) = (store.meta.id, store.meta.engine);
-        let moves =
+        let StoreMeta { id, engine, .. } = *store.meta;
+        let is_candidate =
+            matches!(store.status(), Some(StoreStatus::Up | StoreStatus::Disconnected));
+        if !is_candidate || leaving.contains(&id) {
+            return false;
+        }
+
+        // The Regions that need a new replica on this store's engine.
+        let must_move =
             |peer: &Peer| leaving.contains(&peer.store) && facts.engine(peer.store) == Some(engine);
-        let moving = || facts.regions.iter().filter(|it| it.region.peers.iter().any(moves));
+        let moving_regions =
+            || facts.regions.iter().filter(|facts| facts.region.peers.iter().any(must_move));
+
         let mut rules = facts.rules.all().iter().filter(|rule| rule.engine() == engine);
-        let has_labels = rules.any(|rule| !rule.location_labels.is_empty());
-        // An operator that has added a learner there holds its Region until it times out.
-        let waits = |it: &RegionFacts<'_>| match it.region.peer_on(id) {
+        let has_location_labels = rules.any(|rule| !rule.location_labels.is_empty());
+        let waits_for_store = |facts: &RegionFacts<'_>| match facts.region.peer_on(id) {
+            // An operator that has added a learner there holds its Region until it times out.
             Some(peer) => engine == Engine::TiKv && peer.role != PeerRole::Voter,
-            None => has_labels,
+            None => has_location_labels,
         };
-        let is_awaited = store.is_silent() && moving().any(waits);
+        let is_awaited = store.is_silent() && moving_regions().any(waits_for_store);
         let is_unfit = store.space == Some(Space::Full) || check.unfit.contains_key(&id);
-        matches!(store.status(), Some(StoreStatus::Up | StoreStatus::Disconnected))
-            && !leaving.contains(&id)
-            && (is_awaited || is_unfit && moving().next().is_some())
+        is_awaited || is_unfit && moving_regions().next().is_some()
     };
-    let stores = Vec::from_iter(facts.stores.values().filter(is_doubtful).map(|it| it.meta.id));
+
+    let stores =
+        Vec::from_iter(facts.stores.values().filter(is_doubtful).map(|store| store.meta.id));
     if !stores.is_empty() {
         let text = text!(check.lang, "before-doubtful-targets", stores = check.described(&stores));
         check.say_of(Safety::Unknown, text, &stores, &[]);
     }
 }
 
-/// Names the silent TiKV stores among those that leave to which PD may still be moving a replica.
-/// That operator holds its Region until it times out.
+/// Names the leaving TiKV stores that are silent and have a learner. PD may still be moving a
+/// replica there, and that operator holds its Region until it times out.
 fn unfinished_moves(check: &mut Check<'_>, leaving: &[StoreId]) {
     let facts = check.facts;
     let is_awaited = |id: &StoreId| {
         let is_learner = |peer: Peer| peer.role == PeerRole::Learner;
-        facts.stores.get(id).is_some_and(|it| it.meta.engine == Engine::TiKv && it.is_silent())
-            && facts.regions.iter().any(|it| it.region.peer_on(*id).is_some_and(is_learner))
+        facts
+            .stores
+            .get(id)
+            .is_some_and(|store| store.meta.engine == Engine::TiKv && store.is_silent())
+            && facts.regions.iter().any(|facts| facts.region.peer_on(*id).is_some_and(is_learner))
     };
     let stores = Vec::from_iter(leaving.iter().copied().filter(is_awaited));
     if !stores.is_empty() {
@@ -163,14 +214,18 @@ fn unfinished_moves(check: &mut Check<'_>, leaving: &[StoreId]) {
     }
 }
 
-/// Compares the data that moves with the room on the stores that would take it.
+/// Compares the data that has to move with the free space on the stores that would take it.
 fn room(check: &mut Check<'_>, leaving: &[StoreId]) {
-    for room in rooms(check.input, check.facts, leaving) {
-        match room.needed_mib.zip(room.free_mib) {
+    for group in rooms(check.snapshot, check.facts, leaving) {
+        match group.needed_mib.zip(group.free_mib) {
             Some((needed, free)) if free >= needed => {}
             Some((needed, free)) => {
-                let (room, needed) = (free / GIB, needed.div_ceil(GIB));
-                let text = text!(check.lang, "before-no-room", room, needed);
+                let text = text!(
+                    check.lang,
+                    "before-no-room",
+                    room = free / GIB,
+                    needed = needed.div_ceil(GIB)
+                );
                 check.say_of(Safety::Unsafe, text, leaving, &[]);
             }
             None => check.say(Safety::Unknown, text!(check.lang, "before-space-unknown")),
@@ -178,18 +233,24 @@ fn room(check: &mut Check<'_>, leaving: &[StoreId]) {
     }
 }
 
-/// Mentions a zone that loses its last store, if voters have to share the others then. PD accepts
-/// that unless a rule has an isolation level.
+/// Mentions if a zone loses its last store, so that voters have to share the remaining zones. PD
+/// accepts that unless a rule has an isolation level.
 fn isolation(check: &mut Check<'_>, leaving: &[StoreId]) {
     let facts = check.facts;
     let Some(rule) = facts.rules.all().iter().find(|rule| rule.is_default()) else { return };
     let Some(label) = rule.location_labels.first() else { return };
     let stores = || facts.in_service(Engine::TiKv).map(|store| store.meta);
-    let before = BTreeSet::from_iter(stores().map(|meta| meta.label(label))).len();
+    let zones_before = BTreeSet::from_iter(stores().map(|meta| meta.label(label))).len();
     let staying = stores().filter(|meta| !leaving.contains(&meta.id));
-    let left = BTreeSet::from_iter(staying.map(|meta| meta.label(label))).len();
-    if left < before && (left as u64) < rule.count {
-        let text = text!(check.lang, "before-loses-isolation", label, left, count = rule.count);
+    let zones_after = BTreeSet::from_iter(staying.map(|meta| meta.label(label))).len();
+    if zones_after < zones_before && (zones_after as u64) < rule.count {
+        let text = text!(
+            check.lang,
+            "before-loses-isolation",
+            label,
+            left = zones_after,
+            count = rule.count
+        );
         check.say(Safety::Safe, text);
     }
 }

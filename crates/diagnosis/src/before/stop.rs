@@ -1,4 +1,5 @@
-//! Whether every Region stays available while some stores are away.
+//! The safety checks for stopping or restarting stores: whether every Region keeps its majority and
+//! a TiFlash replica while those stores are away.
 
 use std::collections::BTreeMap;
 
@@ -15,6 +16,7 @@ use super::{Check, Safety, topology};
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Harm {
     LosesMajority,
+    /// Its last working TiFlash replica is on one of the stores.
     LosesTiflash,
     /// The same during a rolling restart, which brings the store back by itself.
     PausesTiflash,
@@ -26,6 +28,7 @@ enum Harm {
     MayLoseTiflash,
 }
 
+/// Checks a command that stops all `stores` at the same time.
 pub(super) fn together(check: &mut Check<'_>, stores: &[StoreId]) {
     let mut harmed: BTreeMap<Harm, Vec<RegionId>> = BTreeMap::new();
     for region in &check.facts.regions {
@@ -33,31 +36,51 @@ pub(super) fn together(check: &mut Check<'_>, stores: &[StoreId]) {
             harmed.entry(harm).or_default().push(region.region.id);
         }
     }
-    harmed.into_iter().for_each(|(harm, regions)| tell(check, harm, stores, &regions));
+    for (harm, regions) in harmed {
+        tell(check, harm, stores, &regions);
+    }
     unreported(check, stores);
+
+    // This reason is dropped from the verdict if there is a worse one.
     let text = text!(check.lang, "before-keeps-majority", stores = check.described(stores));
     check.say_of(Safety::Safe, text, stores, &[]);
 }
 
+/// Checks a command that restarts the `stores` one at a time.
 pub(super) fn one_by_one(check: &mut Check<'_>, stores: &[StoreId]) {
     let mut harmed: BTreeMap<(Harm, StoreId), Vec<RegionId>> = BTreeMap::new();
-    for (harm, store, region) in single_harms(check.facts).filter(|(_, it, _)| stores.contains(it))
-    {
+    for (harm, store, region) in single_harms(check.facts) {
+        if !stores.contains(&store) {
+            continue;
+        }
+        // The restart brings the store back by itself.
         let harm = if harm == Harm::LosesTiflash { Harm::PausesTiflash } else { harm };
         harmed.entry((harm, store)).or_default().push(region);
     }
-    harmed.into_iter().for_each(|((harm, store), regions)| tell(check, harm, &[store], &regions));
-    stores.iter().for_each(|store| topology::leaders(check, *store));
+    for ((harm, store), regions) in harmed {
+        tell(check, harm, &[store], &regions);
+    }
+    for store in stores {
+        topology::leaders(check, *store);
+    }
     unreported(check, stores);
+
+    // This reason is dropped from the verdict if there is a worse one.
     let text = text!(check.lang, "before-keeps-majority-each", stores = check.described(stores));
     check.say_of(Safety::Safe, text, stores, &[]);
 }
 
-/// A Region that has not reported to PD's leader shows no down or pending peers, whatever it has.
+/// Names the Regions on the `stores` that have not reported to PD's leader: PD shows no down or
+/// pending peers for them, even if they have some.
 fn unreported(check: &mut Check<'_>, stores: &[StoreId]) {
-    let regions = check.input.regions.iter().filter(|it| check.input.unreported.contains(&it.id));
-    let hit = regions.filter(|region| region.peers.iter().any(|it| stores.contains(&it.store)));
-    let ids = Vec::from_iter(hit.map(|region| region.id));
+    let regions = check
+        .snapshot
+        .regions
+        .iter()
+        .filter(|region| check.snapshot.unreported.contains(&region.id));
+    let on_stores =
+        regions.filter(|region| region.peers.iter().any(|peer| stores.contains(&peer.store)));
+    let ids = Vec::from_iter(on_stores.map(|region| region.id));
     if !ids.is_empty() {
         let text = text!(check.lang, "before-unreported", regions = list(check.lang, &ids));
         check.say_of(Safety::Unknown, text, stores, &ids);
@@ -80,7 +103,8 @@ pub(crate) fn has_healthy_majority(
     away: &[StoreId],
 ) -> bool {
     has_majority(region.region, |peer| {
-        let is_full = facts.stores.get(&peer.store).is_some_and(|it| it.space == Some(Space::Full));
+        let is_full =
+            facts.stores.get(&peer.store).is_some_and(|store| store.space == Some(Space::Full));
         !away.contains(&peer.store)
             && facts.may_answer(peer)
             && !facts.peer(peer.id).is_pending
@@ -99,30 +123,36 @@ fn single_harms<'a>(facts: &'a Facts<'a>) -> impl Iterator<Item = (Harm, StoreId
     })
 }
 
+/// The worst harm that a Region suffers if the stores `away` stop, if any.
 fn harm(facts: &Facts<'_>, region: &RegionFacts<'_>, away: &[StoreId]) -> Option<Harm> {
     let peers = || region.region.peers.iter().copied();
     let leaves = |peer: &Peer| away.contains(&peer.store) && facts.runs(peer.store) != Some(false);
-    // A store that only fails to reach PD keeps serving. Its leaders tell if it does not.
+    // A silent store may only fail to reach PD, and serve unless its leader reports it down.
     let may_serve = |peer: &Peer| {
-        let store = facts.stores.get(&peer.store).filter(|it| away.contains(&it.meta.id));
-        store.is_some_and(|it| it.is_silent() && !it.is_destroyed)
+        let store = facts.stores.get(&peer.store).filter(|store| away.contains(&store.meta.id));
+        store.is_some_and(|store| store.is_silent() && !store.is_destroyed)
             && facts.peer(peer.id).down_s.is_none()
     };
     if !peers().any(|peer| leaves(&peer) || may_serve(&peer)) {
         return None;
     }
+
+    // Harm that is certain.
     let is_voter = |peer: &Peer| peer.role != PeerRole::Learner;
     let loses_voter = peers().filter(is_voter).any(|peer| leaves(&peer));
     if loses_voter && !has_healthy_majority(facts, region, away) {
         return Some(Harm::LosesMajority);
     }
+
     let serving = || peers().filter(|peer| facts.serves_tiflash(*peer));
     let stays = |peer: Peer| !leaves(&peer) && !facts.peer(peer.id).is_in_doubt;
     if serving().any(|peer| leaves(&peer)) && !serving().any(stays) {
         return Some(Harm::LosesTiflash);
     }
-    let is_needed = |peer: &Peer| may_serve(peer) && is_voter(peer);
-    if peers().any(|peer| is_needed(&peer)) && !has_healthy_majority(facts, region, away) {
+
+    // Harm that occurs only if a silent store still serves.
+    let is_silent_voter = |peer: &Peer| may_serve(peer) && is_voter(peer);
+    if peers().any(|peer| is_silent_voter(&peer)) && !has_healthy_majority(facts, region, away) {
         return Some(Harm::MayLoseMajority);
     }
     let is_tiflash = |peer: &Peer| facts.engine(peer.store) == Some(Engine::TiFlash);
@@ -131,17 +161,21 @@ fn harm(facts: &Facts<'_>, region: &RegionFacts<'_>, away: &[StoreId]) -> Option
     {
         return Some(Harm::MayLoseTiflash);
     }
+
     // A learner on TiKV is usually about to take the place of a voter.
     let is_joining =
         |peer: &Peer| !is_voter(peer) && facts.engine(peer.store) == Some(Engine::TiKv);
-    let gains_a_leaver = peers().filter(is_joining).any(|peer| leaves(&peer));
-    let is_unled = region.leader == Leader::Unreported;
-    (loses_voter && (is_unled || gains_a_leaver)).then_some(Harm::Unsettled)
+    let loses_future_voter = peers().filter(is_joining).any(|peer| leaves(&peer));
+    let has_no_leader = region.leader == Leader::Unreported;
+    (loses_voter && (has_no_leader || loses_future_voter)).then_some(Harm::Unsettled)
 }
 
+/// Adds the reason for one kind of harm that stopping the stores `away` does to the Regions `ids`.
 fn tell(check: &mut Check<'_>, harm: Harm, away: &[StoreId], ids: &[RegionId]) {
-    let (lang, count) = (check.lang, ids.len());
-    let (stores, regions) = (check.described(away), list(lang, ids));
+    let lang = check.lang;
+    let count = ids.len();
+    let stores = check.described(away);
+    let regions = list(lang, ids);
     let (safety, text) = match harm {
         Harm::LosesMajority => {
             (Safety::Unsafe, text!(lang, "before-loses-majority", count, stores, regions))

@@ -1,4 +1,6 @@
-//! Dependencies on a set of stores, other than the votes and the TiFlash replicas of Regions.
+//! The safety checks for everything that depends on a set of stores besides the Regions' majorities
+//! and TiFlash replicas: DR Auto-Sync, busy stores, compute nodes, and placement rules for leaders
+//! and learners.
 
 use sim::health::RegionFacts;
 use sim::placement::{Rule, RuleRole};
@@ -11,27 +13,32 @@ use super::{Check, Safety};
 
 /// The checks for any command that takes these stores away, for a while or for good.
 pub(super) fn check(check: &mut Check<'_>, away: &[StoreId]) {
-    let (input, facts, lang) = (check.input, check.facts, check.lang);
+    let Check { snapshot, facts, lang, .. } = *check;
     let has_tikv = away.iter().any(|store| facts.engine(*store) == Some(Engine::TiKv));
-    if has_tikv && input.config.is_dr_auto_sync == Some(true) {
+    if has_tikv && snapshot.config.is_dr_auto_sync == Some(true) {
         check.say(Safety::Unknown, text!(lang, "before-dr-auto-sync"));
     }
 
     // A busy store votes, but may not have applied its logs, and then serves nothing as a leader.
-    let busy = input.stores.values().filter(|it| it.is_busy && !away.contains(&it.meta.id));
+    let busy =
+        snapshot.stores.values().filter(|store| store.is_busy && !away.contains(&store.meta.id));
     let busy = Vec::from_iter(busy.map(|store| store.meta.id));
     if has_tikv && !busy.is_empty() {
         let text = text!(lang, "before-busy", stores = check.described(&busy));
         check.say_of(Safety::Unknown, text, &busy, &[]);
     }
 
-    let compute = facts.stores.values().filter(|it| it.is_compute && it.runs() == Some(true));
+    // Queries on TiFlash need at least one compute node, if the cluster has such nodes.
+    let compute =
+        facts.stores.values().filter(|store| store.is_compute && store.runs() == Some(true));
     let compute = Vec::from_iter(compute.map(|store| store.meta.id));
     if !compute.is_empty() && compute.iter().all(|store| away.contains(store)) {
         check.say_of(Safety::Unknown, text!(lang, "before-last-compute"), &compute, &[]);
     }
 
-    let is_for_learners = |it: &Rule| it.role == RuleRole::Learner && it.engine() == Engine::TiKv;
+    // A placement rule can ask for learners on TiKV.
+    let is_for_learners =
+        |rule: &Rule| rule.role == RuleRole::Learner && rule.engine() == Engine::TiKv;
     let regions = without_any(check, away, is_for_learners);
     if !regions.is_empty() {
         let text = text!(lang, "before-last-learner", regions = list(lang, &regions));
@@ -39,8 +46,8 @@ pub(super) fn check(check: &mut Check<'_>, away: &[StoreId]) {
     }
 }
 
-/// Says so if leaders could not leave a store. PD moves one only to a store that a rule of the role
-/// leader or voter admits. PD: `operator/builder.go:allowLeader`.
+/// Checks that leaders can leave a store before it restarts. PD moves a leader only to a store that
+/// a rule with the role leader or voter admits. PD: `operator/builder.go:allowLeader`.
 pub(super) fn leaders(check: &mut Check<'_>, store: StoreId) {
     let may_lead = |rule: &Rule| matches!(rule.role, RuleRole::Leader | RuleRole::Voter);
     if check.facts.rules.all().iter().all(|rule| rule.role != RuleRole::Follower) {
@@ -48,29 +55,36 @@ pub(super) fn leaders(check: &mut Check<'_>, store: StoreId) {
     }
     let regions = without_any(check, &[store], may_lead);
     if !regions.is_empty() {
-        let (stores, ids) = (check.described(&[store]), list(check.lang, &regions));
+        let stores = check.described(&[store]);
+        let ids = list(check.lang, &regions);
         let text = text!(check.lang, "before-only-leader", stores, regions = ids);
         check.say_of(Safety::Unsafe, text, &[store], &regions);
     }
 }
 
-/// The Regions in which all members that meet such rules are on the stores that go `away`.
-fn without_any(check: &Check<'_>, away: &[StoreId], is_meant: fn(&Rule) -> bool) -> Vec<RegionId> {
+/// The Regions that have peers for the placement rules that `is_relevant` selects, but only on the
+/// stores that go `away`.
+fn without_any(
+    check: &Check<'_>,
+    away: &[StoreId],
+    is_relevant: fn(&Rule) -> bool,
+) -> Vec<RegionId> {
     let facts = check.facts;
-    if !facts.rules.all().iter().any(|rule| is_meant(rule)) {
+    if !facts.rules.all().iter().any(|rule| is_relevant(rule)) {
         return Vec::new();
     }
-    let is_left_without = |it: &&RegionFacts<'_>| {
-        let rules = facts.rules.at(&it.region.start).iter().filter(|rule| is_meant(rule));
-        let is_admitted = |peer: &&Peer| {
+
+    let loses_all = |region: &&RegionFacts<'_>| {
+        let rules = facts.rules.at(&region.region.start).iter().filter(|rule| is_relevant(rule));
+        let fits_a_rule = |peer: &&Peer| {
             let Some(store) = facts.stores.get(&peer.store) else { return false };
             rules.clone().any(|rule| {
                 (rule.role == RuleRole::Learner) == (peer.role == PeerRole::Learner)
                     && rule.admits(store.meta)
             })
         };
-        let mut members = it.region.peers.iter().filter(is_admitted).peekable();
-        members.peek().is_some() && members.all(|peer| away.contains(&peer.store))
+        let mut peers = region.region.peers.iter().filter(fits_a_rule).peekable();
+        peers.peek().is_some() && peers.all(|peer| away.contains(&peer.store))
     };
-    facts.regions.iter().filter(is_left_without).map(|it| it.region.id).collect()
+    facts.regions.iter().filter(loses_all).map(|facts| facts.region.id).collect()
 }

@@ -1,4 +1,6 @@
-//! The commands that cures and recoveries consist of, ready to copy.
+//! The steps that cures and recoveries consist of. Each has a command line that is ready to copy,
+//! and a translated *note* that says what it is for. A *wait* is a step whose command is repeated
+//! until it gives a certain answer.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -57,7 +59,7 @@ pub enum PlannedCommand {
     ResignLeader,
     /// Writes the topology file of new stores.
     DescribeStores(Vec<NewStore>),
-    /// Writes that of the new member of PD with this number.
+    /// Writes the topology file of the new member of PD with this number.
     DescribeMember(usize),
     /// Deletes a member of PD, by its ID in etcd.
     DeleteMember(u64),
@@ -79,7 +81,7 @@ pub enum PlannedCommand {
     FindRegion(String),
     /// Deletes the placement rule for the TiFlash replicas of a table.
     DeleteTiflashRule(TableId),
-    /// Removes a member of a Region.
+    /// Removes a Region's peer on a store.
     RemovePeer(RegionId, StoreId),
     /// Adds a learner to a Region.
     AddLearner(RegionId, StoreId),
@@ -109,6 +111,7 @@ pub enum PlannedCommand {
     RemoveTiflashReplicas(String),
     /// Compares the table's rows with its indexes.
     CheckTable(String),
+    /// Waits for a condition.
     Await(Wait),
     /// Saves the output of a command, for another diagnosis.
     Save(String),
@@ -122,6 +125,7 @@ pub enum PlannedCommand {
     PauseWrites,
 }
 
+/// A store to add to the cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NewStore {
     pub engine: Engine,
@@ -150,10 +154,11 @@ impl Tool {
 }
 
 impl PlannedCommand {
-    /// Starts stores, and waits for those that will be Up then.
+    /// The steps that start stores and wait until they are Up. Offline stores never show as Up, so
+    /// they are not waited for.
     pub(crate) fn start(snapshot: &Snapshot, stores: &[StoreId]) -> Vec<PlannedCommand> {
         let is_offline = |id: &StoreId| {
-            snapshot.stores.get(id).is_some_and(|it| it.status == Some(StoreStatus::Offline))
+            snapshot.stores.get(id).is_some_and(|store| store.status == Some(StoreStatus::Offline))
         };
         let up: Vec<StoreId> = stores.iter().copied().filter(|id| !is_offline(id)).collect();
         let mut steps = vec![Task::Start(stores.to_vec()).on(snapshot)];
@@ -177,20 +182,26 @@ impl PlannedCommand {
         }
     }
 
-    /// Adds stores, and waits for them. Nothing if there are none.
+    /// The steps that add stores and wait until they are Up; none if there are no stores.
     pub(crate) fn scale_out(snapshot: &Snapshot, stores: Vec<NewStore>) -> Vec<PlannedCommand> {
         if stores.is_empty() {
             return Vec::new();
         }
-        let up = snapshot.stores.values().filter(|it| it.status == Some(StoreStatus::Up)).count();
+        let up =
+            snapshot.stores.values().filter(|store| store.status == Some(StoreStatus::Up)).count();
         let wait = Wait::UpCount(up + stores.len()).into();
+        // TiUP adds the stores of all engines from one topology file.
+
         if !is_kubernetes(snapshot) {
             let add = Task::ScaleOut(stores[0].engine, stores.len()).on(snapshot);
             return vec![PlannedCommand::DescribeStores(stores), add, wait];
         }
+
+        // TiDB Operator scales each engine by itself.
         let mut steps = Vec::new();
         for engine in [Engine::TiKv, Engine::TiFlash] {
-            if let count @ 1.. = stores.iter().filter(|store| store.engine == engine).count() {
+            let count = stores.iter().filter(|store| store.engine == engine).count();
+            if count > 0 {
                 steps.push(Task::ScaleOut(engine, count).on(snapshot));
             }
         }
@@ -198,14 +209,15 @@ impl PlannedCommand {
         steps
     }
 
-    /// Removes all TiFlash learners of these tables, and asks for new ones: as many as before, or
-    /// as there are `stores` for. All tables wait for their learners to go at the same time.
+    /// The steps that remove all TiFlash learners of these tables, and ask for new ones: as many as
+    /// before, but at most `store_count`. All tables wait for their learners to go at the same
+    /// time.
     pub(crate) fn reset_tiflash(
         snapshot: &Snapshot,
         tables: &[NamedTable],
-        stores: u64,
+        store_count: u64,
     ) -> Vec<PlannedCommand> {
-        if stores == 0 {
+        if store_count == 0 {
             return tables.iter().map(|table| table.set_tiflash(snapshot, 0)).collect();
         }
         let remove = |table: &NamedTable| PlannedCommand::RemoveTiflashReplicas(table.name.clone());
@@ -213,35 +225,43 @@ impl PlannedCommand {
         if !tables.is_empty() {
             let ids = tables.iter().flat_map(|table| &table.ids).copied().collect();
             steps.push(Wait::no_learners(snapshot, ids).into());
-            steps.extend(tables.iter().map(|table| table.set_tiflash(snapshot, stores)));
+            steps.extend(tables.iter().map(|table| table.set_tiflash(snapshot, store_count)));
         }
         steps
     }
 
-    /// Removes these members. PD refuses a second operator for a Region while the first one runs,
-    /// so they go in rounds of one for each Region.
+    /// The steps that remove `peers`, which must be grouped by Region. PD refuses a second operator
+    /// for a Region while the first one runs, so each round removes one peer of each Region.
     pub(crate) fn remove_peers(
         snapshot: &Snapshot,
-        members: impl IntoIterator<Item = (RegionId, StoreId)>,
+        peers: impl IntoIterator<Item = (RegionId, StoreId)>,
     ) -> Vec<PlannedCommand> {
-        let members = Vec::from_iter(members);
-        let regions = BTreeMap::from_iter(snapshot.regions.iter().map(|it| (it.id, it)));
-        let mut left = Vec::from_iter(members.chunk_by(|a, b| a.0 == b.0));
+        let peers = Vec::from_iter(peers);
+        let regions =
+            BTreeMap::from_iter(snapshot.regions.iter().map(|region| (region.id, region)));
+        let mut queues =
+            Vec::from_iter(peers.chunk_by(|(region, _), (next_region, _)| region == next_region));
         let mut steps = Vec::new();
-        while !left.is_empty() {
-            steps.extend(left.iter().map(|its| PlannedCommand::RemovePeer(its[0].0, its[0].1)));
-            left.retain(|its| its.len() > 1);
-            for its in &mut left {
-                let (region, store) = its[0];
-                if let Some(peer) = regions.get(&region).and_then(|it| it.peer_on(store)) {
+        while !queues.is_empty() {
+            for queue in &queues {
+                let (region, store) = queue[0];
+                steps.push(PlannedCommand::RemovePeer(region, store));
+            }
+
+            // Only Regions with another peer to remove have to wait for this round.
+            queues.retain(|queue| queue.len() > 1);
+            for queue in &mut queues {
+                let (region, store) = queue[0];
+                if let Some(peer) = regions.get(&region).and_then(|region| region.peer_on(store)) {
                     steps.push(Wait::Removed(region, peer.id).into());
                 }
-                *its = &its[1..];
+                *queue = &queue[1..];
             }
         }
         steps
     }
 
+    /// Whether it takes stores out of the cluster for good.
     pub fn gives_up(&self) -> bool {
         use PlannedCommand::{AutoDetect, Delete, RemoveFailedStores, RepairOffline};
         matches!(self, RemoveFailedStores(_) | AutoDetect | Delete(_) | RepairOffline { .. })
@@ -260,6 +280,7 @@ impl PlannedCommand {
         matches!(self, PlannedCommand::Deploy(Deployed { operator: Some(_), .. }))
     }
 
+    /// The condition that the step waits for: its own, or the result of a task of TiDB Operator.
     fn wait(&self) -> Option<&Wait> {
         if let PlannedCommand::Await(wait) = self {
             return Some(wait);
@@ -276,8 +297,8 @@ impl PlannedCommand {
         self.wait().map(Wait::until)
     }
 
-    /// The deadline of a wait in minutes, and the seconds between its looks. A recovery fails up to
-    /// two minutes after its timeout of ten.
+    /// The timeout of a wait in minutes, and its polling interval in seconds. The default is for a
+    /// recovery, which fails up to two minutes after its own timeout of ten.
     pub(crate) fn patience(&self) -> (u64, u64) {
         self.wait().map_or((15, 10), Wait::patience)
     }
@@ -291,11 +312,13 @@ impl PlannedCommand {
         is_of_pd.then_some(PD_RECOVER_GUIDE)
     }
 
-    /// The wait for a recovery. Scripts compare the answer, and releases differ in a capital.
+    /// The wait for a recovery to finish. Scripts compare the answer, whose capitalization depends
+    /// on the release.
     pub(crate) fn show(snapshot: &Snapshot) -> PlannedCommand {
         PlannedCommand::Show(snapshot.release().unwrap_or(LATEST).knobs().show_words)
     }
 
+    /// Where the step's command is typed.
     pub fn tool(&self) -> Tool {
         use PlannedCommand as Step;
         if self.command().is_empty() {
@@ -399,7 +422,7 @@ impl PlannedCommand {
         }
     }
 
-    /// What it is for, in words.
+    /// The step's purpose, translated.
     pub fn note(&self, lang: Lang) -> String {
         let key = match self {
             Self::Deploy(deployed) => return deployed.note(lang),
@@ -462,14 +485,15 @@ impl From<Wait> for PlannedCommand {
     }
 }
 
-/// Whether the cluster's PD has these commands. An unknown release is taken for a recent one.
+/// Whether the cluster's PD has these commands. Without a version it is taken for a recent release,
+/// and with a version that is too old to be known, for the oldest.
 pub(crate) fn offers(snapshot: &Snapshot, commands: PdCommands) -> bool {
     let oldest = || snapshot.version().map(|_| Release::V5_0_0Rc);
-    snapshot.release().or_else(oldest).is_none_or(|it| it.knobs().pd_commands >= commands)
+    snapshot.release().or_else(oldest).is_none_or(|release| release.knobs().pd_commands >= commands)
 }
 
-/// The clause that keeps a table's `LOCATION LABELS`. One that would need escapes, which depend on
-/// the SQL mode, becomes a placeholder.
+/// The clause that keeps a table's `LOCATION LABELS`. A label that would need escapes, which depend
+/// on the SQL mode, becomes a placeholder.
 fn location(labels: &[String]) -> String {
     if labels.is_empty() {
         return String::new();
@@ -501,13 +525,15 @@ pub(super) fn write_topology(stores: &[NewStore], host_prefix: &str) -> String {
         let labels = store.labels.iter().map(label).collect::<Vec<_>>().join(", ");
         // TiFlash passes its labels to its Raft proxy.
         let section = if store.engine == Engine::TiKv { "config" } else { "learner_config" };
-        let labels = match labels.is_empty() {
-            true => labels,
-            false => format!(", {section}: {{server.labels: {{{labels}}}}}"),
+        let labels = if labels.is_empty() {
+            labels
+        } else {
+            format!(", {section}: {{server.labels: {{{labels}}}}}")
         };
         let node = format!("{{host: {host_prefix}{number}{labels}}}");
         sections.entry(Role::of(store.engine)).or_default().push(node);
     }
+
     let section = |(role, nodes): (Role, Vec<String>)| {
         format!("{}_servers: [{}]", role.name(), nodes.join(", "))
     };
@@ -522,18 +548,21 @@ pub(crate) struct NamedTable {
 }
 
 impl NamedTable {
-    /// The tables of these IDs, each once. Those that cannot be named are left out.
+    /// The tables with these IDs, each once, in the order of their IDs. Those without a known name
+    /// are left out.
     pub(crate) fn all(snapshot: &Snapshot, ids: impl Iterator<Item = TableId>) -> Vec<NamedTable> {
         let mut by_name: BTreeMap<String, BTreeSet<TableId>> = BTreeMap::new();
         for (name, id) in ids.filter_map(|id| Some((snapshot.sql_name(id)?, id))) {
             by_name.entry(name).or_default().insert(id);
         }
+
         // A statement acts on every partition, also on those that were not asked for.
         for id in snapshot.partitions.keys() {
             if let Some(ids) = snapshot.sql_name(*id).and_then(|name| by_name.get_mut(&name)) {
                 ids.insert(*id);
             }
         }
+
         let table = |(name, ids)| NamedTable { name, ids: Vec::from_iter::<BTreeSet<_>>(ids) };
         let mut tables: Vec<NamedTable> = by_name.into_iter().map(table).collect();
         tables.order_by_key(|table| table.ids[0]);
@@ -545,39 +574,41 @@ impl NamedTable {
         self.ids.iter().filter_map(|id| snapshot.tiflash_replicas.get(id)).copied().max()
     }
 
-    /// Asks for as many TiFlash replicas as before, or as there are `stores` for.
-    pub(crate) fn set_tiflash(&self, snapshot: &Snapshot, stores: u64) -> PlannedCommand {
+    /// The step that asks for as many TiFlash replicas as before, but at most `store_count`.
+    pub(crate) fn set_tiflash(&self, snapshot: &Snapshot, store_count: u64) -> PlannedCommand {
         let before = self.tiflash_replicas(snapshot).unwrap_or(0);
         let labels = self.ids.iter().find_map(|id| snapshot.tiflash_labels.get(id));
         PlannedCommand::SetTiflashReplica {
             table: self.name.clone(),
-            count: before.min(stores),
+            count: before.min(store_count),
             before,
             labels: labels.cloned().unwrap_or_default(),
         }
     }
 }
 
-/// A step among others that are copied together.
+/// A step in a list of commands that may be copied as a whole.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ListedCommand {
     pub command: String,
-    /// What it is for.
+    /// The step's purpose.
     pub note: String,
     /// Whether it is printed as a comment, so that pasting all lines does not run it.
     pub is_held: bool,
 }
 
-/// The steps as commands to copy. Those that cannot be undone, follow a wait or are not for a shell
-/// are held.
+/// The steps as a list of commands that is safe to paste into a shell as a whole. A step is
+/// commented out if it cannot be undone, follows such a step or a wait, or is not for a shell.
 pub fn listed(steps: &[PlannedCommand], lang: Lang) -> Vec<ListedCommand> {
-    let mut waits = false;
-    let listed = |step: &PlannedCommand| {
-        let is_held = waits || step.is_destructive() || step.tool() != Tool::Shell;
-        waits |= step.until().is_some() || step.is_destructive();
+    let mut commands = Vec::new();
+    let mut must_pause = false;
+    for step in steps {
+        let is_held = must_pause || step.is_destructive() || step.tool() != Tool::Shell;
+        must_pause |= step.until().is_some() || step.is_destructive();
+
         let tool = if step.tool() == Tool::Sql { "[SQL] " } else { "" };
         let note = format!("{tool}{}", step.instruction(lang));
-        ListedCommand { command: step.command(), note, is_held }
-    };
-    steps.iter().map(listed).collect()
+        commands.push(ListedCommand { command: step.command(), note, is_held });
+    }
+    commands
 }

@@ -50,7 +50,7 @@ pub enum Task {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Deployed {
     pub task: Task,
-    /// The line to type. With Operator it only looks, or is empty.
+    /// The line to type. With TiDB Operator it only shows something, or is empty.
     pub command: String,
     /// `None` with TiUP.
     pub operator: Option<Operator>,
@@ -67,7 +67,8 @@ pub struct Operator {
     pub(super) result: Option<Wait>,
 }
 
-/// Where Operator runs a node. Clusters in several namespaces can share one PD.
+/// The Kubernetes Pod in which TiDB Operator runs a node. Clusters in several namespaces can share
+/// one PD.
 struct Pod<'a> {
     name: &'a str,
     namespace: &'a str,
@@ -75,17 +76,17 @@ struct Pod<'a> {
 }
 
 /// Whether TiDB Operator has deployed the cluster.
-pub fn is_kubernetes(input: &Snapshot) -> bool {
-    Pod::all(input).next().is_some()
+pub fn is_kubernetes(snapshot: &Snapshot) -> bool {
+    Pod::all(snapshot).next().is_some()
 }
 
 /// Warns of nodes that PD has given up and TiUP still knows. The files do not show whether their
 /// machines answer.
-pub(crate) fn tombstone_warning(input: &Snapshot, lang: Lang) -> Option<String> {
-    if input.tombstone_nodes.is_empty() {
+pub(crate) fn tombstone_warning(snapshot: &Snapshot, lang: Lang) -> Option<String> {
+    if snapshot.tombstone_nodes.is_empty() {
         return None;
     }
-    let nodes = text::list(lang, &Vec::from_iter(&input.tombstone_nodes));
+    let nodes = text::list(lang, &Vec::from_iter(&snapshot.tombstone_nodes));
     Some(text!(lang, "cause-tombstone-nodes", nodes))
 }
 
@@ -96,61 +97,65 @@ impl Task {
     }
 
     /// The step for the tool that has deployed this cluster.
-    pub fn on(self, input: &Snapshot) -> PlannedCommand {
-        PlannedCommand::Deploy(match Pod::all(input).next() {
-            Some(pod) => self.for_operator(input, pod.is_of_v2),
-            None => Deployed { command: self.for_tiup(input), task: self, operator: None },
+    pub fn on(self, snapshot: &Snapshot) -> PlannedCommand {
+        PlannedCommand::Deploy(match Pod::all(snapshot).next() {
+            Some(pod) => self.for_operator(snapshot, pod.is_of_v2),
+            None => Deployed { command: self.for_tiup(snapshot), task: self, operator: None },
         })
     }
 
-    fn for_tiup(&self, input: &Snapshot) -> String {
-        let name = shell::cluster_name(input);
-        let on = |verb: &str, stores: &[StoreId], members: &[String]| {
-            format!("tiup cluster {verb} {name} -N {}", shell::nodes(input, stores, members))
+    /// The TiUP command line for the task.
+    fn for_tiup(&self, snapshot: &Snapshot) -> String {
+        let name = shell::cluster_name(snapshot);
+        let on_nodes = |verb: &str, stores: &[StoreId], members: &[String]| {
+            format!("tiup cluster {verb} {name} -N {}", shell::nodes(snapshot, stores, members))
         };
         match self {
-            Task::Start(stores) => on("start", stores, &[]),
-            Task::StartPd(members) => on("start", &[], members),
-            Task::Stop(stores) => on("stop", stores, &[]),
-            Task::Restart(stores) => on("restart", stores, &[]),
+            Task::Start(stores) => on_nodes("start", stores, &[]),
+            Task::StartPd(members) => on_nodes("start", &[], members),
+            Task::Stop(stores) => on_nodes("stop", stores, &[]),
+            Task::Restart(stores) => on_nodes("restart", stores, &[]),
             Task::RestartAll => format!("tiup cluster restart {name}"),
-            Task::Reload(_, stores) => on("reload", stores, &[]),
+            Task::Reload(_, stores) => on_nodes("reload", stores, &[]),
             Task::Upgrade(release) => {
                 format!("tiup cluster upgrade {name} v{}", release.last_patch())
             }
             Task::ScaleOut(..) | Task::ScaleOutPd => {
                 format!("tiup cluster scale-out {name} scale-out.yml")
             }
-            Task::Remove { stores, members } => on("scale-in", stores, members) + " --force",
+            Task::Remove { stores, members } => on_nodes("scale-in", stores, members) + " --force",
             Task::Display | Task::CheckTopology => format!("tiup cluster display {name}"),
         }
     }
 
-    fn for_operator(self, input: &Snapshot, is_v2: bool) -> Deployed {
-        let of_stores = |stores: &[StoreId]| {
-            let known = stores.iter().filter_map(|id| input.stores.get(id));
+    /// The task for a cluster of TiDB Operator: the Pods that it concerns, a link to the guide, and
+    /// commands that only show the state or the result.
+    fn for_operator(self, snapshot: &Snapshot, is_v2: bool) -> Deployed {
+        let pods_of = |stores: &[StoreId]| {
+            let known = stores.iter().filter_map(|id| snapshot.stores.get(id));
             Vec::from_iter(known.filter_map(|store| Pod::at(&store.meta.address)))
         };
+        // The Pods, the page of Operator's documentation, and the wait that shows the result.
         let (pods, page, result) = match &self {
-            Task::Start(stores) => (of_stores(stores), Some("deploy-failures"), None),
+            Task::Start(stores) => (pods_of(stores), Some("deploy-failures"), None),
             Task::StartPd(members) => {
                 let pods = members.iter().filter_map(|address| Pod::at(address));
                 (pods.collect(), Some("deploy-failures"), None)
             }
             Task::Restart(stores) | Task::Reload(_, stores) => {
-                let restarted = Wait::restarted(input, stores.clone());
-                (of_stores(stores), Some("restart-a-tidb-cluster"), Some(restarted))
+                let restarted = Wait::restarted(snapshot, stores.clone());
+                (pods_of(stores), Some("restart-a-tidb-cluster"), Some(restarted))
             }
             Task::RestartAll => (Vec::new(), Some("restart-a-tidb-cluster"), None),
             Task::Upgrade(_) => {
-                (Vec::new(), Some("upgrade-a-tidb-cluster"), Some(Wait::upgraded(input)))
+                (Vec::new(), Some("upgrade-a-tidb-cluster"), Some(Wait::upgraded(snapshot)))
             }
             Task::ScaleOut(..) => (Vec::new(), Some("scale-a-tidb-cluster"), None),
             Task::ScaleOutPd => (Vec::new(), Some("maintain-a-kubernetes-node"), None),
             Task::Stop(stores) | Task::Remove { stores, .. } => {
-                (of_stores(stores), Some("maintain-a-kubernetes-node"), None)
+                (pods_of(stores), Some("maintain-a-kubernetes-node"), None)
             }
-            Task::Display | Task::CheckTopology => (Pod::all(input).collect(), None, None),
+            Task::Display | Task::CheckTopology => (Pod::all(snapshot).collect(), None, None),
         };
 
         let mut by_namespace: SortedMap<&str, Vec<&str>> = SortedMap::new();
@@ -165,6 +170,7 @@ impl Task {
                 commands.push(format!("kubectl get pods -n {namespace}"));
             }
         }
+
         let version = if is_v2 { "v2.0" } else { "stable" };
         let operator = Operator {
             pods: pods.iter().map(|pod| format!("{}/{}", pod.namespace, pod.name)).collect(),
@@ -178,10 +184,12 @@ impl Task {
 }
 
 impl<'a> Pod<'a> {
-    /// Operator v1's nodes advertise `POD.NAME-tikv-peer.NAMESPACE.svc`, and v2's the same without
-    /// `.svc`. tidb-operator v2.0.1: `pkg/apiutil/core/v1alpha1/tikv.go`.
+    /// The Pod behind a node's address, if it has the form that TiDB Operator uses:
+    /// `POD.NAME-tikv-peer.NAMESPACE.svc` in v1, and the same without `.svc` in v2. tidb-operator
+    /// v2.0.1: `pkg/apiutil/core/v1alpha1/tikv.go`.
     fn at(address: &'a str) -> Option<Pod<'a>> {
-        let parts = Vec::from_iter(host_and_port(address).0.split('.'));
+        let (host, _port) = host_and_port(address);
+        let parts = Vec::from_iter(host.split('.'));
         let ([name, service, namespace] | [name, service, namespace, "svc", ..]) = parts[..] else {
             return None;
         };
@@ -193,9 +201,9 @@ impl<'a> Pod<'a> {
         })
     }
 
-    fn all(input: &'a Snapshot) -> impl Iterator<Item = Pod<'a>> {
-        let stores = input.stores.values().map(|store| &store.meta.address);
-        stores.chain(input.pd_members.keys()).filter_map(|address| Pod::at(address))
+    fn all(snapshot: &'a Snapshot) -> impl Iterator<Item = Pod<'a>> {
+        let stores = snapshot.stores.values().map(|store| &store.meta.address);
+        stores.chain(snapshot.pd_members.keys()).filter_map(|address| Pod::at(address))
     }
 }
 
@@ -204,7 +212,7 @@ impl Deployed {
         self.operator.as_ref()?.link.as_deref()
     }
 
-    /// What it is for, in words.
+    /// The step's purpose, translated. With TiDB Operator it also says how, with a link.
     pub(super) fn note(&self, lang: Lang) -> String {
         let Some(operator) = &self.operator else {
             let key = match &self.task {
@@ -224,7 +232,9 @@ impl Deployed {
             };
             return lang.text(key).to_owned();
         };
-        let (pods, link) = (lang.list(&operator.pods), self.link().unwrap_or_default());
+
+        let pods = lang.list(&operator.pods);
+        let link = self.link().unwrap_or_default();
         match &self.task {
             Task::Start(_) | Task::StartPd(_) => text!(lang, "step-pod-down", link),
             Task::Stop(_) => lang.text("step-stop-stores").to_owned(),

@@ -1,4 +1,9 @@
-//! The steps that cures consist of: commands, and the waits between them.
+//! The steps that cures consist of: commands, and the waits between them. A *cure* is a list of
+//! steps that ends a finding; [`crate::findings`] chooses them.
+//!
+//! Start at [`commands::PlannedCommand`], which is one step. [`deploy`] has the steps for TiUP and
+//! TiDB Operator, [`waits`] the conditions to wait for, [`shell`] the quoting of text from the
+//! files, and [`play`] the translation of steps for a simulated cluster.
 
 pub mod commands;
 pub mod deploy;

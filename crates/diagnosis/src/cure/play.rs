@@ -1,4 +1,5 @@
-//! The steps of a cure as lines for a simulated cluster, with each wait as its `wait until`.
+//! Translates the steps of a cure into lines for the console of a simulated cluster. Each wait
+//! becomes a `wait until`.
 
 use cluster_files::Snapshot;
 use commands::words::List;
@@ -8,7 +9,7 @@ use super::commands::{PlannedCommand, write_topology};
 use super::deploy::Task;
 use super::waits::Wait;
 
-/// The simulated cluster that a cure is played in.
+/// Translates steps for one simulated cluster.
 pub struct Stage<'a> {
     /// The cluster that the cure was made for.
     pub input: &'a Snapshot,
@@ -19,10 +20,11 @@ pub struct Stage<'a> {
 }
 
 impl Stage<'_> {
-    /// The lines of a step: none if it only looks, and `None` if it cannot be simulated.
+    /// The console lines for a step: empty if it changes nothing in a simulation, and `None` if it
+    /// cannot be simulated.
     pub fn lines(&self, step: &PlannedCommand) -> Option<Vec<String>> {
         use PlannedCommand as Step;
-        let set = |name: &str, count: u64| {
+        let set_replicas = |name: &str, count: u64| {
             let tables = self.tables_named(name).into_iter();
             tables
                 .map(|table| format!("ALTER TABLE {table} SET TIFLASH REPLICA {count};"))
@@ -32,7 +34,7 @@ impl Stage<'_> {
             Step::Deploy(deployed) => match &deployed.task {
                 Task::Start(stores) => vec![format!("start store {}", List(stores))],
                 Task::Restart(stores) => vec![format!("restart store {}", List(stores))],
-                // A stage has no dead machines, and does not share the members of a real PD.
+                // The simulation has no dead machines, and does not share the members of a real PD.
                 Task::Display | Task::CheckTopology | Task::Remove { .. } | Task::ScaleOutPd => {
                     Vec::new()
                 }
@@ -45,14 +47,16 @@ impl Stage<'_> {
                 Task::StartPd(_) => vec!["start pd".to_owned(), until("pd has leader")],
                 Task::Stop(_) | Task::RestartAll => return None,
             },
-            Step::SetTiflashReplica { table, count, .. } => set(table, *count),
-            Step::RemoveTiflashReplicas(table) => set(table, 0),
+            Step::SetTiflashReplica { table, count, .. } => set_replicas(table, *count),
+            Step::RemoveTiflashReplicas(table) => set_replicas(table, 0),
             Step::FreeDisk(stores) => {
                 stores.iter().map(|id| format!("fill disk of {id} to 0%")).collect()
             }
             Step::DescribeStores(stores) => vec![write_topology(stores, self.host_prefix)],
             Step::Show(_) => vec![until("recovery finished"), step.command()],
-            Step::Await(wait) => self.conditions(wait)?.iter().map(|it| until(it)).collect(),
+            Step::Await(wait) => {
+                self.conditions(wait)?.iter().map(|condition| until(condition)).collect()
+            }
             // The simulation has no indexes to compare, no mounts and no shell.
             Step::CheckTable(_)
             | Step::CheckNetwork(_)
@@ -85,7 +89,7 @@ impl Stage<'_> {
         })
     }
 
-    /// The conditions that end a wait.
+    /// The `wait until` conditions that end a wait; `None` if it cannot be simulated.
     fn conditions(&self, wait: &Wait) -> Option<Vec<String>> {
         Some(match wait {
             Wait::Up(stores) => vec![format!("running {}", List(stores))],
@@ -106,14 +110,15 @@ impl Stage<'_> {
         })
     }
 
-    /// The simulation's names for the table that SQL calls by this name.
+    /// The simulation's tables for the table that SQL calls `name`: one for each partition.
     fn tables_named(&self, name: &str) -> Vec<String> {
-        // Quoting every name of a large cluster for each step would take seconds.
-        let may_be = |id: &TableId| {
-            let own = self.input.database_and_name(*id);
-            own.is_some_and(|(_, own)| own.contains('`') || name.contains(own))
+        // Quoting every name of a large cluster for each step would take seconds, so rule most out
+        // first. A backtick changes when it is quoted.
+        let may_match = |id: &TableId| {
+            let unquoted = self.input.database_and_name(*id);
+            unquoted.is_some_and(|(_, unquoted)| unquoted.contains('`') || name.contains(unquoted))
         };
-        let ids = self.input.table_names.keys().copied().filter(may_be);
+        let ids = self.input.table_names.keys().copied().filter(may_match);
         let named = ids.filter(|id| self.input.sql_name(*id).as_deref() == Some(name));
         named.filter_map(self.table).collect()
     }

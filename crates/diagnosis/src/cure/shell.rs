@@ -27,16 +27,22 @@ pub(super) fn cluster_name(snapshot: &Snapshot) -> &str {
     plain_or(snapshot.cluster_name.as_deref().unwrap_or_default(), "CLUSTER_NAME")
 }
 
-/// TiUP's IDs of these stores and members of PD. TiUP knows a TiKV node by its address
-/// (`BaseInstance.ID`), and a TiFlash node by a port that only `tiup cluster display` shows. Where
-/// TiFlash has its default port in PD, that port is taken for the default one, too.
+/// TiUP's IDs of these stores and members of PD, as `-N` takes them.
 pub(super) fn nodes(snapshot: &Snapshot, stores: &[StoreId], members: &[String]) -> String {
     let node = |id: &StoreId| {
-        let store = snapshot.stores.get(id);
-        let is_usual = |it: &&StoreMeta| it.engine == Engine::TiKv || it.address.ends_with(":3930");
-        let usual = store.map(|store| &store.meta).filter(is_usual);
-        let usual = usual.map(|meta| node_id(meta.engine, &meta.address));
-        address(*id, &store.and_then(|store| store.node.clone()).or(usual).unwrap_or_default())
+        let Some(store) = snapshot.stores.get(id) else { return mask::address(*id) };
+        if let Some(node) = &store.node {
+            return address(*id, node);
+        }
+        // TiUP knows a TiKV node by its address (`BaseInstance.ID`), and a TiFlash node by a port
+        // that only `tiup cluster display` shows. If TiFlash has its default port in PD, assume the
+        // default for that one too.
+        let meta = &store.meta;
+        if meta.engine == Engine::TiKv || meta.address.ends_with(":3930") {
+            address(*id, &node_id(meta.engine, &meta.address))
+        } else {
+            mask::address(*id)
+        }
     };
     let members = members.iter().map(|id| plain_or(id, "ADDRESS_OF_MEMBER").to_owned());
     Vec::from_iter(stores.iter().map(node).chain(members)).join(",")
@@ -69,21 +75,24 @@ pub fn version(snapshot: &Snapshot) -> Option<&str> {
     snapshot.version().filter(|version| is_plain(version))
 }
 
-/// What prints how far the logs are on a running store of which that is not known, TiKV first.
-/// Only where Regions have lost their majority does it matter. TiFlash answers, too, at the
-/// address for its peers. tidb-engine-ext: `proxy_server/src/run.rs:create_debug`.
+/// The command that dumps the Raft log positions of the next running store for which they are
+/// missing or incomplete. TiFlash answers too, at the address for its peers. tidb-engine-ext:
+/// `proxy_server/src/run.rs:create_debug`.
 pub fn log_command(snapshot: &Snapshot) -> Option<String> {
-    let is_known = |id: StoreId| snapshot.logs.keys().any(|(_, store)| *store == id);
-    let lives = |store: &&Store| store.status == Some(StoreStatus::Up);
-    let running = snapshot.stores.values().filter(lives).filter(|store| !store.is_compute);
+    let has_logs = |id: StoreId| snapshot.logs.keys().any(|(_, store)| *store == id);
+    let is_up = |store: &&Store| store.status == Some(StoreStatus::Up);
+    let running = snapshot.stores.values().filter(is_up).filter(|store| !store.is_compute);
     let running = running.map(|store| &store.meta);
-    let is_short = |id: StoreId| {
+    let is_incomplete = |id: StoreId| {
         snapshot
             .problems
             .iter()
-            .any(|it| matches!(it, Problem::ShortDump { store, .. } if *store == id))
+            .any(|problem| matches!(problem, Problem::ShortDump { store, .. } if *store == id))
     };
-    let wanted = running.filter(|meta| !is_known(meta.id) || is_short(meta.id));
-    let next = wanted.min_by_key(|meta| (is_short(meta.id), meta.engine == Engine::TiFlash))?;
+
+    // Missing dumps come before incomplete ones, and TiKV before TiFlash.
+    let candidates = running.filter(|meta| !has_logs(meta.id) || is_incomplete(meta.id));
+    let next =
+        candidates.min_by_key(|meta| (is_incomplete(meta.id), meta.engine == Engine::TiFlash))?;
     Some(dump_logs(snapshot, next))
 }

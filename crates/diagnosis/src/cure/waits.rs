@@ -11,6 +11,7 @@ use text::{Lang, text};
 use super::shell;
 use cluster_files::Snapshot;
 
+/// A condition that a cure waits for.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Wait {
     /// PD shows these stores as Up.
@@ -23,6 +24,7 @@ pub enum Wait {
     Upgraded(Vec<StoreId>, String),
     /// At least so many members of PD answer.
     Members(usize),
+    /// PD shows the store as Tombstone.
     Tombstone(StoreId),
     /// The Region no longer has this peer. PD may add a new one on the same store at once.
     Removed(RegionId, PeerId),
@@ -46,14 +48,17 @@ pub enum Wait {
 /// The answer that ends a wait.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Until {
+    /// The query prints `true`.
     True,
+    /// The SQL query returns a row.
     Row,
     /// The output has these words, in any case.
     Says(&'static str),
 }
 
 impl Wait {
-    /// The wait until these stores have started anew.
+    /// The wait until these stores have restarted: until they have a later start time than any in
+    /// the snapshot. If the snapshot has no times, only until they are Up.
     pub(super) fn restarted(snapshot: &Snapshot, stores: Vec<StoreId>) -> Wait {
         let started = snapshot.stores.values().filter_map(|store| store.started_ms).max();
         match started.or(snapshot.now_ms) {
@@ -64,7 +69,7 @@ impl Wait {
 
     /// The wait until the stores that are Up have left the cluster's release.
     pub(super) fn upgraded(snapshot: &Snapshot) -> Wait {
-        let up = snapshot.stores.values().filter(|it| it.status == Some(StoreStatus::Up));
+        let up = snapshot.stores.values().filter(|store| store.status == Some(StoreStatus::Up));
         let stores = up.map(|store| store.meta.id).collect();
         match shell::version(snapshot) {
             Some(version) => Wait::Upgraded(stores, version.to_owned()),
@@ -74,7 +79,8 @@ impl Wait {
 
     /// The wait until the TiFlash learners of these tables are gone.
     pub(crate) fn no_learners(snapshot: &Snapshot, tables: BTreeSet<TableId>) -> Wait {
-        // Partitions usually have consecutive IDs. The indexes between their rows have no learners.
+        // Merge consecutive IDs, as partitions usually have, into one key range. The indexes
+        // between their rows have no learners.
         let mut spans: Vec<(TableId, TableId)> = Vec::new();
         for id in &tables {
             let next = TableId(id.0.wrapping_add(1));
@@ -83,26 +89,30 @@ impl Wait {
                 Some(_) | None => spans.push((*id, next)),
             }
         }
+
         let keys = |(from, to)| (snapshot.record_prefix(from), snapshot.table_prefix(to));
-        let tiflash = snapshot.stores.values().filter(|it| it.meta.engine == Engine::TiFlash);
+        let tiflash = snapshot.stores.values().filter(|store| store.meta.engine == Engine::TiFlash);
         Wait::NoLearners {
             tables: tables.into_iter().collect(),
             ranges: spans.into_iter().map(keys).collect(),
-            stores: tiflash.filter(|it| !it.is_compute).map(|store| store.meta.id).collect(),
+            stores: tiflash.filter(|store| !store.is_compute).map(|store| store.meta.id).collect(),
         }
     }
 
-    /// The query to repeat.
+    /// The command to repeat until it gives the answer of [`StepWait::until`].
     pub fn query(&self) -> String {
-        let any = |field: &str, stores: &[StoreId]| {
+        // Pieces of jq filters.
+        let is_any_of = |field: &str, stores: &[StoreId]| {
             let tests: Vec<String> = stores.iter().map(|id| format!("{field} == {id}")).collect();
             if tests.is_empty() { "false".to_owned() } else { tests.join(" or ") }
         };
         let up = r#".stores[].store | select(.state_name == "Up")"#;
         let all_up = |stores: &[StoreId], test: &str| {
-            let (these, count) = (any(".id", stores), stores.len());
-            format!("pd-ctl store --jq='[{up} | select({these}){test}] | length == {count}'")
+            let selected = is_any_of(".id", stores);
+            let count = stores.len();
+            format!("pd-ctl store --jq='[{up} | select({selected}){test}] | length == {count}'")
         };
+
         match self {
             Wait::Up(stores) => all_up(stores, ""),
             Wait::Restarted(stores, second) => {
@@ -133,7 +143,7 @@ impl Wait {
                     format!(r#".start_key < "{to}" and (.end_key == "" or .end_key > "{from}")"#)
                 };
                 let regions = ranges.iter().map(overlaps).collect::<Vec<_>>().join(" or ");
-                let learners = format!(".peers[] | select({})", any(".store_id", stores));
+                let learners = format!(".peers[] | select({})", is_any_of(".store_id", stores));
                 format!("pd-ctl region --jq='[.regions[] | select({regions}) | {learners}] == []'")
             }
             Wait::TiflashReady(table) => {
@@ -161,8 +171,8 @@ impl Wait {
         }
     }
 
-    /// After how many minutes a script gives up, and how many seconds it leaves between two looks.
-    /// A wait for data to be copied can take hours. A look at all Regions is costly for PD.
+    /// A script's timeout in minutes, and its polling interval in seconds. Copying data can take
+    /// hours, and a query of all Regions is costly for PD.
     pub(super) fn patience(&self) -> (u64, u64) {
         match self {
             Wait::Up(_)
@@ -179,7 +189,7 @@ impl Wait {
         }
     }
 
-    /// What is waited for, in words.
+    /// Describes the condition, translated.
     pub fn note(&self, lang: Lang) -> &'static str {
         lang.text(match self {
             Wait::Up(_) | Wait::UpCount(_) | Wait::Restarted(..) | Wait::Upgraded(..) => "wait-up",

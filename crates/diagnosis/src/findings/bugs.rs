@@ -1,5 +1,6 @@
 //! The known bugs behind findings, and the releases that fix them. Which release has a bug follows
-//! from the behaviors that the simulation gives it, so backports count.
+//! from the behaviors that the simulation gives it, so backports count. A release's *line* is its
+//! minor version, such as 8.5.
 
 use sim::event::RecoveryStage;
 use sim::health::RecoveryFacts;
@@ -18,11 +19,12 @@ use crate::cure::deploy::Task;
 use crate::releases::LATEST;
 use cluster_files::Snapshot;
 
-/// A bug that an incident of the library tells.
+/// A bug of TiKV or PD for which the library has an incident.
 pub(crate) struct Bug {
     pub(crate) incident: &'static str,
     /// The upstream issue; the incident's ID if there is none.
     issue: &'static str,
+    /// Whether a release with these behaviors has the bug.
     is_in: fn(&Knobs) -> bool,
 }
 
@@ -100,7 +102,7 @@ pub(crate) const STORED_REGION: Bug = Bug {
 impl Bug {
     /// The bug, if the cluster's release is known to have it.
     pub(crate) fn if_in(&'static self, snapshot: &Snapshot) -> Option<&'static Bug> {
-        snapshot.release().is_some_and(|release| (self.is_in)(&release.knobs())).then_some(self)
+        self.is_in_release(snapshot.release()?).then_some(self)
     }
 
     pub(crate) fn is_in_release(&self, release: Release) -> bool {
@@ -112,13 +114,16 @@ impl Bug {
         self.later_in_line(snapshot).next()
     }
 
-    /// The upgrade to the newest release of the line, if that has the fix. Earlier ones with the
-    /// fix can have other bugs. Another line is no step for an outage, so it is taken only if this
-    /// one has no fix.
+    /// The release to upgrade to for the fix: the newest of the cluster's line, since earlier ones
+    /// with the fix can have other bugs. Changing lines is a big step during an outage, so the
+    /// latest release is advised only if the line has no fix.
     pub(crate) fn upgrade_to(&self, snapshot: &Snapshot) -> Option<Release> {
-        let latest = Some(LATEST).filter(|latest| !(self.is_in)(&latest.knobs()));
-        let newest = self.later_in_line(snapshot).find(|it| it.newest_of_line() == Some(*it));
-        newest.or(latest)
+        let newest_of_line =
+            self.later_in_line(snapshot).find(|release| release.newest_of_line() == Some(*release));
+        if newest_of_line.is_some() {
+            return newest_of_line;
+        }
+        if self.is_in_release(LATEST) { None } else { Some(LATEST) }
     }
 
     /// The step of that upgrade.
@@ -126,57 +131,72 @@ impl Bug {
         Some(Task::Upgrade(self.upgrade_to(snapshot)?).on(snapshot))
     }
 
-    /// Where the bug is fixed; `None` unless the cluster's release is known to have it.
+    /// A sentence on which release fixes the bug; `None` unless the cluster's release is known to
+    /// have it.
     pub(crate) fn text(&self, snapshot: &Snapshot, lang: Lang) -> Option<String> {
-        let own = snapshot.release().filter(|release| (self.is_in)(&release.knobs()))?;
+        let current = snapshot.release().filter(|release| self.is_in_release(*release))?;
         let issue = self.issue;
-        let elsewhere = || self.later(own).next();
-        Some(match (self.fixed_in_line(snapshot), elsewhere()) {
-            (Some(fixed), _) => text!(lang, "bug-fixed", issue, fixed),
-            (None, Some(fixed)) => {
-                let line = line(snapshot.name_of(own));
-                text!(lang, "bug-fixed-elsewhere", issue, line, fixed)
-            }
-            (None, None) => text!(lang, "bug-open", issue),
-        })
+        if let Some(fixed) = self.fixed_in_line(snapshot) {
+            return Some(text!(lang, "bug-fixed", issue, fixed));
+        }
+        let Some(fixed) = self.later(current).next() else {
+            return Some(text!(lang, "bug-open", issue));
+        };
+        let line = line(snapshot.name_of(current));
+        Some(text!(lang, "bug-fixed-elsewhere", issue, line, fixed))
     }
 
+    /// The later releases of the cluster's line without the bug; none unless the cluster's release
+    /// is known to have it.
     fn later_in_line<'a>(&'a self, snapshot: &'a Snapshot) -> impl Iterator<Item = Release> + 'a {
-        let own = snapshot.release().filter(|release| (self.is_in)(&release.knobs()));
-        own.into_iter().flat_map(move |own| {
-            self.later(own).filter(move |it| line(it.name()) == line(snapshot.name_of(own)))
+        let current = snapshot.release().filter(|release| self.is_in_release(*release));
+        current.into_iter().flat_map(move |current| {
+            self.later(current)
+                .filter(move |release| line(release.name()) == line(snapshot.name_of(current)))
         })
     }
 
-    /// The later releases with long-term support that do not have the bug.
-    fn later(&self, own: Release) -> impl Iterator<Item = Release> {
-        let later = Release::ALL.into_iter().filter(move |it| own < *it && *it <= LATEST);
-        later.filter(|release| !release.is_interim() && !(self.is_in)(&release.knobs()))
+    /// The releases after `current` that have long-term support and do not have the bug.
+    fn later(&self, current: Release) -> impl Iterator<Item = Release> {
+        let later = Release::ALL
+            .into_iter()
+            .filter(move |release| *release > current && *release <= LATEST);
+        later.filter(|release| !release.is_interim() && !self.is_in_release(*release))
     }
 }
 
-/// `8.5` of `8.5.2`.
+/// The line of a version: `8.5` for `8.5.2`.
 fn line(version: &str) -> &str {
-    version.match_indices('.').nth(1).map_or(version, |(at, _)| &version[..at])
+    version.match_indices('.').nth(1).map_or(version, |(second_dot, _)| &version[..second_dot])
 }
 
-/// The bug that has made the latest recovery fail or hang, and would do so again.
+/// The bug that has made the `latest` recovery go wrong, and would do so again.
 pub(crate) fn of_recovery(
     snapshot: &Snapshot,
     latest: Option<&RecoveryFacts>,
 ) -> Option<&'static Bug> {
-    let shown = latest.filter(|shown| shown.stage != RecoveryStage::Idle)?;
-    if shown.stage == RecoveryStage::Finished {
-        let has_tiflash = snapshot.stores.values().any(|it| it.meta.engine == Engine::TiFlash);
-        return TIFLASH_SKIPPED.if_in(snapshot).filter(|_| has_tiflash);
+    let recovery = latest?;
+    if recovery.stage == RecoveryStage::Idle {
+        return None;
     }
-    FORCED_COMMIT.if_in(snapshot).filter(|_| !shown.destroyed.is_empty())
+    // A recovery that has finished may have skipped the TiFlash stores.
+    if recovery.stage == RecoveryStage::Finished {
+        let has_tiflash =
+            snapshot.stores.values().any(|store| store.meta.engine == Engine::TiFlash);
+        return if has_tiflash { TIFLASH_SKIPPED.if_in(snapshot) } else { None };
+    }
+    // It destroys TiFlash learners that are ahead, and only then can it meet tikv#18197.
+    if recovery.destroyed.is_empty() { None } else { FORCED_COMMIT.if_in(snapshot) }
 }
 
 /// Whether the recovery in the files has failed because `--auto-detect` of 6.3 and 6.4 does not
 /// tell TiKV which stores have failed (pd#5753, fixed by pd#5754).
 pub(crate) fn auto_detect_fails(snapshot: &Snapshot) -> bool {
-    let has_failed = |it: RecoveryFacts| it.stage == RecoveryStage::Failed && it.named.is_empty();
-    snapshot.release().is_some_and(|it| it.knobs().detected_stores == DetectedStores::Withheld)
+    let has_failed = |recovery: RecoveryFacts| {
+        recovery.stage == RecoveryStage::Failed && recovery.named.is_empty()
+    };
+    snapshot
+        .release()
+        .is_some_and(|release| release.knobs().detected_stores == DetectedStores::Withheld)
         && Progress::facts(snapshot).is_some_and(has_failed)
 }

@@ -1,4 +1,4 @@
-//! Cures for disks that are full or slow, and the cause of uneven ones.
+//! The causes and cures for disks that are full, slow or unevenly filled.
 
 use sim::StoreId;
 use sim::disk::DiskSpace;
@@ -11,39 +11,47 @@ use super::{Context, Explanation, Prognosis};
 use crate::before::has_healthy_majority;
 use crate::cure::commands::PlannedCommand;
 
-/// Dropping tables is named only where the stores' own data takes a good part of the space.
-pub(super) fn full(context: Context<'_>, found: &Observation) -> Explanation {
-    let Context { input, lang, .. } = context;
-    let is_of_others = |disk: DiskSpace| 4 * disk.used_mib < disk.capacity_mib - disk.available_mib;
-    let mut disks = found.stores.iter().map(|id| input.stores.get(id).and_then(|it| it.space));
-    let cause = if !found.stores.is_empty() && disks.all(|disk| disk.is_some_and(is_of_others)) {
+/// Advises freeing space, and says whether other files or the stores' own data fill the disks.
+/// Dropping tables helps only in the second case.
+pub(super) fn full(context: Context<'_>, observation: &Observation) -> Explanation {
+    let Context { snapshot, lang, .. } = context;
+    // The store's data is less than a quarter of what is on the disk.
+    let is_mostly_other_files =
+        |disk: DiskSpace| 4 * disk.used_mib < disk.capacity_mib - disk.available_mib;
+    let mut disks =
+        observation.stores.iter().map(|id| snapshot.stores.get(id).and_then(|store| store.space));
+    let cause = if !observation.stores.is_empty()
+        && disks.all(|disk| disk.is_some_and(is_mostly_other_files))
+    {
         text!(lang, "cause-other-files")
     } else {
         text!(lang, "cause-own-data")
     };
-    let free = PlannedCommand::FreeDisk(found.stores.clone());
+    let free = PlannedCommand::FreeDisk(observation.stores.clone());
     Explanation::new(Prognosis::Stays).because([cause]).cured_by([free])
 }
 
-/// Writes no longer wait for a slow store once it only follows, if the other voters are a majority.
-pub(super) fn slow(context: Context<'_>, found: &Observation) -> Explanation {
+/// Advises evicting the leaders from slow stores. Writes do not wait for a slow follower, but only
+/// if the other voters are a majority without it.
+pub(super) fn slow(context: Context<'_>, observation: &Observation) -> Explanation {
     let Context { facts, lang, .. } = context;
     let explanation = Explanation::new(Prognosis::Unknown);
-    let is_needed = facts.regions.iter().any(|region| {
-        found.stores.iter().any(|store| region.region.peer_on(*store).is_some())
-            && !has_healthy_majority(facts, region, &found.stores)
+    let needs_slow_voter = facts.regions.iter().any(|region| {
+        observation.stores.iter().any(|store| region.region.peer_on(*store).is_some())
+            && !has_healthy_majority(facts, region, &observation.stores)
     });
-    if is_needed {
+    if needs_slow_voter {
         return explanation.because([text!(lang, "cause-slow-needed")]);
     }
+
     // `scheduler show` does not name the evicted stores, but such a store leads nothing.
     let is_evicted = |store: &StoreId| {
-        let leads = facts.regions.iter().any(|it| it.leader == Leader::Reported(*store));
+        let leads = facts.regions.iter().any(|region| region.leader == Leader::Reported(*store));
         facts.scheduling.evicted.contains(store) || facts.scheduling.evicts == Some(true) && !leads
     };
     let may_lead =
         |store: &StoreId| facts.engine(*store) == Some(Engine::TiKv) && !is_evicted(store);
-    let stores = found.stores.iter().copied().filter(may_lead);
+    let stores = observation.stores.iter().copied().filter(may_lead);
     explanation.cured_by(stores.map(PlannedCommand::EvictLeader))
 }
 

@@ -10,41 +10,49 @@ use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::{Task, is_kubernetes};
 use crate::cure::waits::Wait;
 
-/// The steps for lost stores whose Regions have their majority.
+/// The steps for lost stores whose Regions have their majority: add replacements, take the stores
+/// offline, wait until PD has rebuilt their replicas, and remove the nodes.
 pub(super) fn cure(context: Context<'_>, lost: &[StoreId]) -> Vec<PlannedCommand> {
-    let Context { input, facts, .. } = context;
+    let Context { snapshot, facts, .. } = context;
     let is_in_service = |id: &StoreId| {
-        facts.stores.get(id).is_some_and(|it| it.status() != Some(StoreStatus::Offline))
+        facts.stores.get(id).is_some_and(|store| store.status() != Some(StoreStatus::Offline))
     };
     let in_service = Vec::from_iter(lost.iter().copied().filter(is_in_service));
     let mut drain = Vec::from_iter(in_service.iter().copied().map(PlannedCommand::Delete));
     drain.extend(in_service.iter().map(|store| Wait::Tombstone(*store).into()));
-    let (first, last) = replace(input, lost, stores::replacement(context, lost));
-    [first, drain, last].concat()
+
+    let (before_drain, after_drain) = replace(snapshot, lost, stores::replacement(context, lost));
+    [before_drain, drain, after_drain].concat()
 }
 
-/// The steps that add the `new` stores and new members of PD, and those that can wait until the
-/// end. The lost nodes are removed as late as possible, since that deletes what is left of their
-/// data. TiUP's scale-out fails at a dead machine of its topology, so it cannot come before.
+/// Combines the steps that add `new` stores with the removal of the `lost` nodes and the
+/// replacement of PD's dead members. Returns the steps to run now, and those that can wait until
+/// the end of the cure. Removal comes as late as possible, since it deletes what is left of the
+/// data.
 pub(crate) fn replace(
-    input: &Snapshot,
+    snapshot: &Snapshot,
     lost: &[StoreId],
     new: Vec<PlannedCommand>,
 ) -> (Vec<PlannedCommand>, Vec<PlannedCommand>) {
     // PD refuses the empty store of a new Pod until the old one at its address is Tombstone.
-    if is_kubernetes(input) {
-        return (new, remove(input, lost, Vec::new()));
+    if is_kubernetes(snapshot) {
+        return (new, remove(snapshot, lost, Vec::new()));
     }
-    let down = members::replaceable(input);
-    let new = [members::add(input, down.len()), new].concat();
-    let removal = remove(input, lost, down);
-    if new.is_empty() { (new, removal) } else { ([removal, new].concat(), Vec::new()) }
+
+    let dead_members = members::replaceable(snapshot);
+    let additions = [members::add(snapshot, dead_members.len()), new].concat();
+    let removal = remove(snapshot, lost, dead_members);
+    if additions.is_empty() {
+        return (Vec::new(), removal);
+    }
+    // TiUP's scale-out fails at a dead machine of its topology, so the removal has to precede it.
+    ([removal, additions].concat(), Vec::new())
 }
 
-/// Takes lost nodes out of the deployment. The operator has to look for those that the files do not
-/// name.
+/// The steps that take `lost` stores and `members` of PD out of the deployment. The operator has to
+/// look for the nodes that the files do not name.
 pub(super) fn remove(
-    input: &Snapshot,
+    snapshot: &Snapshot,
     lost: &[StoreId],
     members: Vec<String>,
 ) -> Vec<PlannedCommand> {
@@ -52,26 +60,28 @@ pub(super) fn remove(
     let has_left = |store: &Store| {
         let is_listed =
             |other: &Store| other.meta.engine == store.meta.engine && other.node.is_some();
-        store.node.is_none() && input.stores.values().any(is_listed)
+        store.node.is_none() && snapshot.stores.values().any(is_listed)
     };
-    let is_deployed = |id: &StoreId| input.stores.get(id).is_some_and(|store| !has_left(store));
+    let is_deployed = |id: &StoreId| snapshot.stores.get(id).is_some_and(|store| !has_left(store));
     let stores = Vec::from_iter(lost.iter().copied().filter(is_deployed));
+
     let mut steps = Vec::new();
     if !stores.is_empty() || !members.is_empty() {
-        steps.push(Task::Remove { stores, members }.on(input));
+        steps.push(Task::Remove { stores, members }.on(snapshot));
     }
-    if !is_kubernetes(input) && lost.iter().any(|id| !input.stores.contains_key(id)) {
-        steps.push(Task::CheckTopology.on(input));
+    if !is_kubernetes(snapshot) && lost.iter().any(|id| !snapshot.stores.contains_key(id)) {
+        steps.push(Task::CheckTopology.on(snapshot));
     }
     steps
 }
 
-/// The steps before an upgrade, for which TiUP has to reach every machine.
-pub(crate) fn before_upgrade(input: &Snapshot, lost: &[StoreId]) -> Vec<PlannedCommand> {
-    if is_kubernetes(input) {
+/// Removes the lost nodes and replaces PD's dead members, since TiUP's upgrade has to reach every
+/// machine.
+pub(crate) fn before_upgrade(snapshot: &Snapshot, lost: &[StoreId]) -> Vec<PlannedCommand> {
+    if is_kubernetes(snapshot) {
         return Vec::new();
     }
-    let down = members::replaceable(input);
-    let new = members::add(input, down.len());
-    [remove(input, lost, down), new].concat()
+    let dead_members = members::replaceable(snapshot);
+    let additions = members::add(snapshot, dead_members.len());
+    [remove(snapshot, lost, dead_members), additions].concat()
 }

@@ -1,4 +1,10 @@
-//! A finding of the rules as the operator reads it: its evidence, its cause, and its cure.
+//! Turns an *observation* of the health rules into a [`Finding`] for the operator, with its
+//! evidence, its causes, its *prognosis* (whether it ends by itself) and its *cures* (alternative
+//! lists of steps that end it).
+//!
+//! Start at `ExplainContext::explanation`, which hands each code to a function in a submodule. That
+//! function returns an `Explanation`. A cure that *gives up* stores is only for the case that their
+//! data is lost for good.
 
 pub(crate) mod bugs;
 mod disks;
@@ -14,6 +20,7 @@ pub(crate) mod settings;
 mod silence;
 mod starts;
 mod stores;
+mod traits;
 
 use sim::health::{Code, Diagnosis, Facts, Observation, RegionFacts};
 use sim::sorted::Order;
@@ -22,12 +29,13 @@ use text::{Lang, list, text};
 
 use self::bugs::Bug;
 pub(crate) use self::order::by_cause;
+pub use self::traits::CodeTraits;
 use crate::Plan;
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::{Task, tombstone_warning};
 use cluster_files::Snapshot;
 
-/// A finding with everything that there is to say about it.
+/// Something that is wrong with the cluster, or worth a note, explained for the operator.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
     pub code: Code,
@@ -45,7 +53,7 @@ pub struct Finding {
     pub table_ids: Vec<TableId>,
     /// The evidence from the files, in sentences.
     pub evidence: Vec<String>,
-    /// Why it is so in this cluster. [`crate::words::meaning`] says what it means in any.
+    /// Its causes in this cluster. [`crate::words::code_meaning`] has the general explanation.
     pub causes: Vec<String>,
     /// Whether it ends by itself.
     pub prognosis: Prognosis,
@@ -55,17 +63,18 @@ pub struct Finding {
     pub fix: Option<String>,
     /// The first release of the cluster's line that fixes its cause.
     pub fixed_in: Option<&'static str>,
+    /// The ID of the library's incident that shows the bug behind it.
     pub incident: Option<&'static str>,
 }
 
 /// Whether a finding ends by itself.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Prognosis {
-    /// Time is all that it takes.
+    /// It ends with time.
     ByItself,
     /// Somebody has to act.
     Stays,
-    /// It follows from other findings.
+    /// It ends once other findings are cured.
     WithOthers,
     /// The files do not tell.
     #[default]
@@ -83,7 +92,7 @@ pub struct Cure {
 }
 
 impl Finding {
-    /// The fault as a clause without a full stop: the name of its code, or a closer one.
+    /// The finding as a clause without a full stop: the name of its code, or a more specific one.
     pub fn summary(&self, lang: Lang) -> &str {
         let is_stuck = matches!(self.prognosis, Prognosis::Stays | Prognosis::WithOthers);
         if self.code == Code::StoreOffline && is_stuck {
@@ -106,7 +115,7 @@ impl Prognosis {
 }
 
 impl Cure {
-    /// The steps as they are numbered: commands of one kind that follow each other share a number.
+    /// Groups the steps for numbering: consecutive commands of one kind share a number.
     pub fn numbered(&self, lang: Lang) -> Vec<&[PlannedCommand]> {
         let is_alike = |a: &PlannedCommand, b: &PlannedCommand| {
             std::mem::discriminant(a) == std::mem::discriminant(b) && a.note(lang) == b.note(lang)
@@ -114,32 +123,35 @@ impl Cure {
         self.steps.chunk_by(is_alike).collect()
     }
 
-    /// The heading of the cure at this place among those of its finding.
-    pub fn heading(&self, place: usize, lang: Lang) -> String {
-        let has_members = self.steps.iter().any(|step| {
+    /// The cure's heading, which says when to use it. `index` is its position among the finding's
+    /// cures.
+    pub fn heading(&self, index: usize, lang: Lang) -> String {
+        let replaces_pd_members = self.steps.iter().any(|step| {
             matches!(step.task(), Some(Task::ScaleOutPd)) || *step == PlannedCommand::RebuildPd
         });
-        let (count, stores) = (self.gives_up.len(), list(lang, &self.gives_up));
+        let count = self.gives_up.len();
+        let stores = list(lang, &self.gives_up);
+
         if self.is_repeat {
             text!(lang, "cure-again")
         } else if matches!(self.steps[0], PlannedCommand::RecoverPd(_)) {
             text!(lang, "cure-if-pd-empty")
-        } else if count > 0 && has_members {
+        } else if count > 0 && replaces_pd_members {
             text!(lang, "cure-if-machines-lost", stores)
         } else if count > 0 {
             text!(lang, "cure-if-lost", count, stores)
-        } else if has_members {
+        } else if replaces_pd_members {
             text!(lang, "cure-if-pd-lost")
         } else {
-            lang.text(if place == 0 { "cure-first" } else { "cure-instead" }).to_owned()
+            lang.text(if index == 0 { "cure-first" } else { "cure-instead" }).to_owned()
         }
     }
 }
 
-/// Everything that an explanation draws on.
+/// The inputs from which findings are explained.
 #[derive(Clone, Copy)]
 pub(crate) struct Context<'a> {
-    pub(crate) input: &'a Snapshot,
+    pub(crate) snapshot: &'a Snapshot,
     pub(crate) facts: &'a Facts<'a>,
     pub(crate) diagnosis: &'a Diagnosis,
     pub(crate) plan: &'a Plan,
@@ -167,10 +179,13 @@ impl Explanation {
         self
     }
 
+    /// Adds a cure that gives up no store, unless it has no steps.
     fn cured_by(self, steps: impl IntoIterator<Item = PlannedCommand>) -> Explanation {
         self.if_lost(Vec::new(), steps)
     }
 
+    /// Adds a cure for the case that the stores `gives_up` are lost for good, unless it has no
+    /// steps.
     fn if_lost(
         mut self,
         gives_up: Vec<StoreId>,
@@ -189,101 +204,111 @@ impl Explanation {
 }
 
 impl<'a> Context<'a> {
-    /// Explains a finding of the rules, with its evidence from the files.
-    pub(crate) fn explain(self, found: &Observation) -> Finding {
-        Finding { evidence: evidence::of(self, found), ..self.without_evidence(found) }
+    /// Explains an observation of the rules, with its evidence from the files.
+    pub(crate) fn explain(self, observation: &Observation) -> Finding {
+        Finding { evidence: evidence::of(self, observation), ..self.without_evidence(observation) }
     }
 
-    /// The causes and cures of a finding, for a cluster that has no files to quote.
-    pub(crate) fn without_evidence(self, found: &Observation) -> Finding {
-        let mut explanation = self.explanation(found);
+    /// Explains an observation without evidence, as for a simulated cluster, which has no files.
+    pub(crate) fn without_evidence(self, observation: &Observation) -> Finding {
+        let mut explanation = self.explanation(observation);
         silence::fit_start(self, &mut explanation);
         let Explanation { mut causes, prognosis, mut cures, bug } = explanation;
+
         // A recovery takes minutes and changes every Region, so other cures would be out of date.
-        let is_of_recovery = [Code::RecoveryHangs, Code::RecoveryRunning, Code::OfflineAtRisk];
-        let is_held = self.facts.is_recovering() && !is_of_recovery.contains(&found.code);
-        if is_held {
+        let recovery_codes = [Code::RecoveryHangs, Code::RecoveryRunning, Code::OfflineAtRisk];
+        let waits_for_recovery =
+            self.facts.is_recovering() && !recovery_codes.contains(&observation.code);
+        if waits_for_recovery {
             cures.clear();
         }
+
+        // TiUP would fail at the machine of a Tombstone that is still in its topology, if that is
+        // dead.
         let mut tasks = cures.iter().flat_map(|cure| &cure.steps).filter_map(PlannedCommand::task);
         if tasks.any(Task::reaches_all_machines) {
-            causes.extend(tombstone_warning(self.input, self.lang));
+            causes.extend(tombstone_warning(self.snapshot, self.lang));
         }
-        let mut regions = found.regions.clone();
+
+        let mut regions = observation.regions.clone();
         regions.order();
+        let lost_zones = if observation.code == Code::StoreDown {
+            silence::lost_zones(self, &observation.stores)
+        } else {
+            None
+        };
         Finding {
-            code: found.code,
-            lost_zones: match found.code == Code::StoreDown {
-                true => silence::lost_zones(self, &found.stores),
-                false => None,
-            },
+            code: observation.code,
+            lost_zones,
             follows_from: None,
-            stores: found.stores.clone(),
+            stores: observation.stores.clone(),
             regions,
-            tables: self.input.names_of(&found.tables, self.lang),
-            table_ids: found.tables.clone(),
+            tables: self.snapshot.names_of(&observation.tables, self.lang),
+            table_ids: observation.tables.clone(),
             evidence: Vec::new(),
             causes,
-            prognosis: if is_held { Prognosis::Unknown } else { prognosis },
+            prognosis: if waits_for_recovery { Prognosis::Unknown } else { prognosis },
             cures,
-            fix: bug.and_then(|bug| bug.text(self.input, self.lang)),
-            fixed_in: bug.and_then(|bug| bug.fixed_in_line(self.input)).map(|it| it.name()),
+            fix: bug.and_then(|bug| bug.text(self.snapshot, self.lang)),
+            fixed_in: bug
+                .and_then(|bug| bug.fixed_in_line(self.snapshot))
+                .map(|release| release.name()),
             incident: bug.map(|bug| bug.incident),
         }
     }
 
-    fn explanation(self, found: &Observation) -> Explanation {
-        match found.code {
-            Code::RecoveryHangs => outages::recovery_hangs(self, found),
-            Code::RecoveryRunning => {
-                Explanation::new(Prognosis::ByItself).cured_by([PlannedCommand::show(self.input)])
-            }
+    /// Chooses the causes, the prognosis and the cures for an observation by its code.
+    fn explanation(self, observation: &Observation) -> Explanation {
+        match observation.code {
+            Code::RecoveryHangs => outages::recovery_hangs(self, observation),
+            Code::RecoveryRunning => Explanation::new(Prognosis::ByItself)
+                .cured_by([PlannedCommand::show(self.snapshot)]),
             Code::RecoveryFailed => outages::recovery_failed(self),
-            Code::NoMajority => outages::no_majority(self, found),
-            Code::NoLeader => outages::no_leader(self, found),
-            Code::RegionRefused => outages::region_refused(self, found),
+            Code::NoMajority => outages::no_majority(self, observation),
+            Code::NoLeader => outages::no_leader(self, observation),
+            Code::RegionRefused => outages::region_refused(self, observation),
             Code::RowsWithoutRegion | Code::AddressUnusable | Code::IsolationIgnored => {
                 Explanation::new(Prognosis::Stays)
             }
-            Code::StorePanic => silence::crashed(self, found),
-            Code::PdNotBootstrapped => pasted::not_bootstrapped(self, found),
-            Code::ToolError => pasted::errors(self, found),
+            Code::StorePanic => silence::crashed(self, observation),
+            Code::PdNotBootstrapped => pasted::not_bootstrapped(self, observation),
+            Code::ToolError => pasted::errors(self, observation),
             Code::WritesRefused => Explanation::new(Prognosis::WithOthers),
-            Code::StoreUnregistered => starts::unregistered(self, found),
+            Code::StoreUnregistered => starts::unregistered(self, observation),
             Code::PdUnavailable => {
-                Explanation::new(Prognosis::Stays).cured_by([Task::Display.on(self.input)])
+                Explanation::new(Prognosis::Stays).cured_by([Task::Display.on(self.snapshot)])
             }
             Code::PdNoMajority | Code::PdMemberDown => members::down(self),
-            Code::StartRefused => starts::refused(self, found),
-            Code::RecoveryDamage => outages::recovery_damage(self, found),
-            Code::DeadLearner => replicas::dead_learner(self, found),
-            Code::TiflashMissing => replicas::tiflash_missing(self, found),
-            Code::FewReplicas | Code::RuleUnmet => replicas::voters_missing(self, found),
-            Code::DeadPeer => replicas::dead_peer(self, found),
-            Code::DownPeer => replicas::down_peer(self, found),
-            Code::SnapshotCanceled | Code::PendingPeer => replicas::pending_peer(self, found),
-            Code::DiskFull | Code::LowSpace => disks::full(self, found),
-            Code::StoreSlow => disks::slow(self, found),
+            Code::StartRefused => starts::refused(self, observation),
+            Code::RecoveryDamage => outages::recovery_damage(self, observation),
+            Code::DeadLearner => replicas::dead_learner(self, observation),
+            Code::TiflashMissing => replicas::tiflash_missing(self, observation),
+            Code::FewReplicas | Code::RuleUnmet => replicas::voters_missing(self, observation),
+            Code::DeadPeer => replicas::dead_peer(self, observation),
+            Code::DownPeer => replicas::down_peer(self, observation),
+            Code::SnapshotCanceled | Code::PendingPeer => replicas::pending_peer(self, observation),
+            Code::DiskFull | Code::LowSpace => disks::full(self, observation),
+            Code::StoreSlow => disks::slow(self, observation),
             Code::UnevenStores => disks::uneven(self),
-            Code::StoreDown if found.stores.is_empty() => {
+            Code::StoreDown if observation.stores.is_empty() => {
                 Explanation::new(Prognosis::Unknown).cured_by(self.missing_answers())
             }
-            Code::StoreDown => stores::down(self, found),
-            Code::OfflineAtRisk => stores::offline_at_risk(self, found),
-            Code::StoreOffline => stores::offline(self, found),
-            Code::NetworkFault => stores::network(found),
+            Code::StoreDown => stores::down(self, observation),
+            Code::OfflineAtRisk => stores::offline_at_risk(self, observation),
+            Code::StoreOffline => stores::offline(self, observation),
+            Code::NetworkFault => stores::network(observation),
             Code::StoreBlacklisted => stores::blacklisted(self),
-            Code::AddressLookup => stores::lookups(self, found),
+            Code::AddressLookup => stores::lookups(self, observation),
             Code::SchedulingHalted => settings::halted(),
             Code::LimitZero => settings::limits(self),
-            Code::EvictLeader => settings::evict_leader(self, found),
+            Code::EvictLeader => settings::evict_leader(self, observation),
             Code::TombstoneKept => Explanation::new(Prognosis::WithOthers),
             Code::OperatorTimeout
             | Code::TiflashBehind
             | Code::MixedReleases
             | Code::SharedMachine
             | Code::OutOfScope => Explanation::new(Prognosis::Unknown),
-            Code::RegionUnreported => outages::unreported(self, found),
+            Code::RegionUnreported => outages::unreported(self, observation),
             Code::OperatorRunning | Code::PastErrors | Code::PdLeaderNew | Code::StoreRestarted => {
                 Explanation::new(Prognosis::ByItself)
             }
@@ -294,9 +319,13 @@ impl<'a> Context<'a> {
         self.diagnosis.get(code).is_some()
     }
 
-    /// The Regions of a finding. Both lists are in the order of the keys.
-    fn regions(self, found: &'a Observation) -> impl Iterator<Item = &'a RegionFacts<'a>> + 'a {
-        let mut ids = found.regions.iter().peekable();
+    /// The facts about an observation's Regions. One pass is enough, since both lists are in key
+    /// order.
+    fn regions(
+        self,
+        observation: &'a Observation,
+    ) -> impl Iterator<Item = &'a RegionFacts<'a>> + 'a {
+        let mut ids = observation.regions.iter().peekable();
         self.facts.regions.iter().filter(move |facts| ids.next_if_eq(&&facts.region.id).is_some())
     }
 }

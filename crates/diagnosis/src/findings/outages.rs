@@ -1,4 +1,5 @@
-//! Cures for Regions that cannot be read or written, and for recoveries that do not end.
+//! The causes and cures for Regions that cannot be read or written, and for unsafe recoveries that
+//! do not end. Each `explain_` function handles one kind of *observation* of the health rules.
 
 use std::collections::BTreeSet;
 
@@ -21,16 +22,18 @@ use crate::recovery::plan::TABLE_NAMES;
 use crate::recovery::steps::{after_failure, is_repeat};
 use crate::recovery::warning::Warning;
 
-/// Stores come back first. A recovery is only for the case that their data is lost.
-pub(super) fn no_majority(context: Context<'_>, found: &Observation) -> Explanation {
-    let Context { input, plan, lang, .. } = context;
+/// The first cure starts the failed stores again. The second, an unsafe recovery, is only for the
+/// case that their data is lost.
+pub(super) fn no_majority(context: Context<'_>, observation: &Observation) -> Explanation {
+    let Context { snapshot, plan, lang, .. } = context;
     let can_return = |store: &&StoreId| {
-        let is_destroyed = input.stores.get(store).is_some_and(|store| store.is_destroyed);
+        let is_destroyed = snapshot.stores.get(store).is_some_and(|store| store.is_destroyed);
         // TiUP's rows have no IDs, so any store that PD does not list may be one of its Tombstones.
-        let may_return = plan.may_return.contains(store) && input.tombstone_nodes.is_empty();
+        let may_return = plan.may_return.contains(store) && snapshot.tombstone_nodes.is_empty();
         plan.failed.contains(store) && !is_destroyed || may_return
     };
-    let returning: Vec<StoreId> = found.stores.iter().filter(can_return).copied().collect();
+    let returning: Vec<StoreId> = observation.stores.iter().filter(can_return).copied().collect();
+
     let mut explanation = Explanation::new(Prognosis::Stays);
     if !plan.may_return.is_empty() {
         let stores = list(lang, &plan.may_return);
@@ -43,74 +46,91 @@ pub(super) fn no_majority(context: Context<'_>, found: &Observation) -> Explanat
     if !returning.is_empty() {
         explanation.causes.push(text!(lang, "cause-may-serve"));
     }
-    let mistaken = tombstones_by_mistake(context.facts, &found.stores);
+
+    // First cure: bring the stores back.
+    let mistaken = tombstones_by_mistake(context.facts, &observation.stores);
     if !mistaken.is_empty() {
         let steps = readmit(context, &mistaken);
         let cause = text!(lang, "cause-tombstone-by-mistake", stores = list(lang, &mistaken));
         explanation = explanation.because([cause]).cured_by(steps).with_bug(&bugs::LIVE_TOMBSTONE);
     } else if !returning.is_empty() {
-        let is_blacklisted = bugs::BLACKLIST.if_in(input).is_some() && !plan.may_return.is_empty();
-        let mut steps = PlannedCommand::start(input, &returning);
+        // With tikv#19980, the running stores have blacklisted those that PD had no record of.
+        let is_blacklisted =
+            bugs::BLACKLIST.if_in(snapshot).is_some() && !plan.may_return.is_empty();
+        let mut steps = PlannedCommand::start(snapshot, &returning);
         if is_blacklisted {
             steps.extend(context.on_living(Engine::TiKv, Task::Restart));
         }
         explanation = explanation.cured_by(steps);
     }
-    explanation.bug = explanation.bug.or(bugs::of_recovery(input, context.facts.recovery.as_ref()));
+    explanation.bug =
+        explanation.bug.or(bugs::of_recovery(snapshot, context.facts.recovery.as_ref()));
+
+    // Second cure: the unsafe recovery or, on releases without it, an offline repair.
     if plan.recovery.is_needed() {
-        explanation.causes.extend(plan.recovery.obstacles.iter().map(|it| obstacle(it, lang)));
+        explanation
+            .causes
+            .extend(plan.recovery.obstacles.iter().map(|reason| obstacle(reason, lang)));
     }
     if !context.recovery.iter().any(PlannedCommand::gives_up) {
         return explanation.if_lost(plan.given_up(), offline_repair(context));
     }
-    let unnamed = plan.unnamed(input);
+
+    let unnamed = plan.unnamed(snapshot);
     if !unnamed.is_empty() {
         explanation.causes.push(Warning::Unnamed(unnamed).text(lang));
     }
-    let (gives_up, steps) = (plan.given_up(), context.recovery.to_vec());
-    explanation.cures.push(Cure { gives_up, is_repeat: is_repeat(input, plan), steps });
+    explanation.cures.push(Cure {
+        gives_up: plan.given_up(),
+        is_repeat: is_repeat(snapshot, plan),
+        steps: context.recovery.to_vec(),
+    });
     explanation
 }
 
-/// Tombstones with voters that the finished recovery did not name. PD took them for empty, and they
-/// still have their data. See `docs/findings/live-store-tombstone.md`.
+/// Those of the `stores` that are Tombstone although the finished recovery did not name them. PD
+/// took them for empty, and they still have their data. See
+/// `docs/findings/live-store-tombstone.md`.
 fn tombstones_by_mistake(facts: &Facts<'_>, stores: &[StoreId]) -> Vec<StoreId> {
-    let finished = facts.recovery.as_ref().filter(|it| it.stage == RecoveryStage::Finished);
-    let named = finished.map_or(&[][..], |recovery| &recovery.named);
+    let Some(recovery) = &facts.recovery else { return Vec::new() };
+    if recovery.stage != RecoveryStage::Finished || recovery.named.is_empty() {
+        return Vec::new();
+    }
     let is_mistake = |id: &StoreId| {
-        !named.is_empty()
-            && !named.contains(id)
-            && facts.record(*id) == Record::Status(StoreStatus::Tombstone)
+        !recovery.named.contains(id) && facts.record(*id) == Record::Status(StoreStatus::Tombstone)
     };
     stores.iter().copied().filter(is_mistake).collect()
 }
 
-/// The recovery of releases before 6.1, if nothing else speaks against it. It needs a surviving
-/// voter in each Region, and access to the data directories.
+/// The steps of a recovery with tikv-ctl, for releases before 6.1; none if there is any other
+/// obstacle. It needs a surviving voter in each Region, and access to the data directories.
 fn offline_repair(context: Context<'_>) -> Vec<PlannedCommand> {
-    let Context { input, facts, plan, .. } = context;
+    let Context { snapshot, facts, plan, .. } = context;
     if plan.recovery.obstacles != [Obstacle::NoRecovery]
         || !plan.all_voters_lost.is_empty()
         || !facts.knows_regions
-        || is_kubernetes(input)
+        || is_kubernetes(snapshot)
     {
         return Vec::new();
     }
+
     let living = context.living(Engine::TiKv);
-    let has_data_dir = input.is_before((5, 1)) != Some(true);
+    let has_data_dir = snapshot.is_before((5, 1)) != Some(true);
     let repair = |store: &StoreId| PlannedCommand::RepairOffline {
         store: *store,
         failed: plan.given_up(),
         has_data_dir,
     };
-    let mut steps = vec![Task::Stop(living.clone()).on(input)];
+    let mut steps = vec![Task::Stop(living.clone()).on(snapshot)];
     steps.extend(living.iter().map(repair));
-    steps.extend(PlannedCommand::start(input, &living));
+    steps.extend(PlannedCommand::start(snapshot, &living));
     steps
 }
 
-pub(super) fn recovery_damage(context: Context<'_>, found: &Observation) -> Explanation {
-    let tables = NamedTable::all(context.input, found.tables.iter().copied());
+/// Advises comparing the rows and indexes of the tables that a recovery has affected, or asks for
+/// their names.
+pub(super) fn recovery_damage(context: Context<'_>, observation: &Observation) -> Explanation {
+    let tables = NamedTable::all(context.snapshot, observation.tables.iter().copied());
     let checks = tables.into_iter().map(|table| PlannedCommand::CheckTable(table.name));
     let mut explanation = Explanation::new(Prognosis::Stays).cured_by(checks);
     if explanation.cures.is_empty() {
@@ -119,135 +139,164 @@ pub(super) fn recovery_damage(context: Context<'_>, found: &Observation) -> Expl
     explanation
 }
 
-/// Leaders report within a minute, unless a store became a Tombstone with their last voters.
-pub(super) fn unreported(context: Context<'_>, found: &Observation) -> Explanation {
-    if found.stores.is_empty() {
+/// Explains Regions that have not reported to PD. Their leaders do so within a minute, unless the
+/// store with their last voters has become a Tombstone.
+pub(super) fn unreported(context: Context<'_>, observation: &Observation) -> Explanation {
+    if observation.stores.is_empty() {
         return Explanation::new(Prognosis::Unknown).cured_by([Wait::AllRegions.into()]);
     }
-    let stores = list(context.lang, &found.stores);
+
+    let stores = list(context.lang, &observation.stores);
     let cause = text!(context.lang, "cause-maybe-tombstone-by-mistake", stores);
     // Without a refused start, these may be the Tombstones of an earlier scale-in.
-    let is_confirmed = context.has(Code::StartRefused) && found.stores.len() == 1;
+    let is_confirmed = context.has(Code::StartRefused) && observation.stores.len() == 1;
     Explanation::new(if is_confirmed { Prognosis::Stays } else { Prognosis::Unknown })
         .because([cause])
-        .cured_by(if is_confirmed { readmit(context, &found.stores) } else { Vec::new() })
+        .cured_by(if is_confirmed { readmit(context, &observation.stores) } else { Vec::new() })
         .with_bug(&bugs::LIVE_TOMBSTONE)
 }
 
-/// Lets Tombstones register again. Running stores that have seen a Tombstone do not connect to it
-/// until they restart.
+/// The steps that let Tombstones register again: erase their records, start them, and restart the
+/// running stores, which do not connect to a store that they have seen as Tombstone.
 fn readmit(context: Context<'_>, stores: &[StoreId]) -> Vec<PlannedCommand> {
     let mut steps = vec![PlannedCommand::RemoveTombstones];
-    steps.extend(PlannedCommand::start(context.input, stores));
+    steps.extend(PlannedCommand::start(context.snapshot, stores));
     steps.extend(context.on_living(Engine::TiKv, Task::Restart));
     steps
 }
 
-pub(super) fn no_leader(context: Context<'_>, found: &Observation) -> Explanation {
+/// Explains Regions that have a majority but no leader. Unless another finding accounts for them,
+/// it asks for logs, and suggests that PD may hold stale Regions.
+pub(super) fn no_leader(context: Context<'_>, observation: &Observation) -> Explanation {
     if [Code::StoreBlacklisted, Code::NetworkFault, Code::StoreDown]
         .iter()
-        .any(|it| context.has(*it))
+        .any(|code| context.has(*code))
     {
         return Explanation::new(Prognosis::WithOthers);
     }
-    let Context { input, facts, lang, .. } = context;
+
+    let Context { snapshot, facts, lang, .. } = context;
     let mut explanation =
-        Explanation::new(Prognosis::Unknown).with_bug(bugs::BLACKLIST.if_in(input));
+        Explanation::new(Prognosis::Unknown).with_bug(bugs::BLACKLIST.if_in(snapshot));
     if facts.sightings.is_none() {
         let search = "grep -E 'resolve store|connect' tikv.log > connections.log".to_owned();
         explanation = explanation.cured_by([PlannedCommand::Save(search)]);
     }
 
     // A few Regions that stay without a leader may exist only in PD. Their stores can tell.
-    if found.regions.len() > MOST_STALE {
+    if observation.regions.len() > MOST_STALE {
         return explanation;
     }
     let mut steps = Vec::new();
-    for region in context.regions(found).map(|facts| facts.region) {
+    for region in context.regions(observation).map(|facts| facts.region) {
         let stores = region.peers.iter().filter_map(|peer| facts.stores.get(&peer.store));
         let running = stores.filter(|store| store.runs() == Some(true));
-        let find = running.map(|store| shell::find_region(input, store.meta, region.id));
+        let find = running.map(|store| shell::find_region(snapshot, store.meta, region.id));
         steps.extend(find.map(PlannedCommand::FindRegion));
     }
-    steps.extend(forget(context, found));
+    steps.extend(forget(context, observation));
     explanation.because([text!(lang, "cause-maybe-stale")]).cured_by(steps)
 }
 
-/// More Regions than these without a leader have a common cause.
+/// If more Regions than this lack a leader, they have a common cause, and are not merely stale.
 const MOST_STALE: usize = 10;
 
-fn forget(context: Context<'_>, found: &Observation) -> Vec<PlannedCommand> {
-    let from_storage = offers(context.input, PdCommands::DeleteStoredRegion);
-    // A log names the Region that is in the way. The simulation names the one that is refused.
+/// The steps that delete stale Regions from PD.
+fn forget(context: Context<'_>, observation: &Observation) -> Vec<PlannedCommand> {
+    let from_storage = offers(context.snapshot, PdCommands::DeleteStoredRegion);
+    // A real log names the stale Region itself. The simulation names the Region that PD refuses
+    // because of it.
     let mut stale = BTreeSet::new();
-    for refused in context.regions(found) {
+    for refused in context.regions(observation) {
         if let Some(InPd::RefusedFor(region)) = refused.in_pd {
             stale.insert(region);
         }
     }
     if stale.is_empty() {
-        stale.extend(&found.regions);
+        stale.extend(&observation.regions);
     }
     stale.into_iter().map(|region| PlannedCommand::Forget { region, from_storage }).collect()
 }
 
-pub(super) fn region_refused(context: Context<'_>, found: &Observation) -> Explanation {
+/// Advises deleting the stale Region for which PD refuses the heartbeats of another.
+pub(super) fn region_refused(context: Context<'_>, observation: &Observation) -> Explanation {
     Explanation::new(Prognosis::Stays)
         .because([text!(context.lang, "cause-confirm-refused")])
-        .cured_by(forget(context, found).into_iter().chain([Wait::AllRegions.into()]))
+        .cured_by(forget(context, observation).into_iter().chain([Wait::AllRegions.into()]))
         .with_bug(&bugs::STORED_REGION)
 }
 
-pub(super) fn recovery_hangs(context: Context<'_>, found: &Observation) -> Explanation {
-    let Context { input, plan, lang, .. } = context;
-    let end = [PlannedCommand::ResignLeader, Wait::NoRecovery.into()];
+/// Explains a recovery that does not end. It waits for a dead store, or has met a known bug.
+pub(super) fn recovery_hangs(context: Context<'_>, observation: &Observation) -> Explanation {
+    let Context { snapshot, plan, lang, .. } = context;
     let dead: Vec<StoreId> =
-        found.stores.iter().copied().filter(|it| plan.failed.contains(it)).collect();
+        observation.stores.iter().copied().filter(|store| plan.failed.contains(store)).collect();
     if !dead.is_empty() {
-        let mut again = Vec::new();
-        if plan.recovery.obstacles.is_empty() {
-            again.extend(end);
-            again.push(PlannedCommand::RemoveFailedStores(plan.recovery.named.clone()));
-            again.push(PlannedCommand::show(input));
-            again.push(Wait::AllRegions.into());
-            again.extend(lost::remove(input, &plan.recovery.named, Vec::new()));
-        }
-        let mut start = PlannedCommand::start(input, &dead);
-        start.push(PlannedCommand::show(input));
-        return Explanation::new(Prognosis::Stays)
-            .because([text!(lang, "cause-silent", stores = list(lang, &dead))])
-            .because(plan.recovery.obstacles.iter().map(|it| obstacle(it, lang)))
-            .cured_by(start)
-            .if_lost(dead, again)
-            .with_bug(&bugs::NO_TIMEOUT);
+        return explain_wait_for_dead_stores(context, dead);
     }
-    // What follows depends on the state after the recovery has ended.
-    let save = PlannedCommand::Save("pd-ctl region > region.json".to_owned());
-    let Some(bug) = bugs::of_recovery(input, context.facts.recovery.as_ref()) else {
-        return Explanation::new(Prognosis::Unknown).with_bug(bugs::NEVER_REPORTS.if_in(input));
+
+    let Some(bug) = bugs::of_recovery(snapshot, context.facts.recovery.as_ref()) else {
+        return Explanation::new(Prognosis::Unknown).with_bug(bugs::NEVER_REPORTS.if_in(snapshot));
     };
-    // The upgrade ends the recovery. Removing its stores deletes data, so it is no first cure.
-    let named = context.facts.recovery.as_ref().map_or(Vec::new(), |it| it.named.clone());
-    let mut steps = lost::before_upgrade(input, &named);
-    steps.extend(bug.upgrade(input));
-    steps.push(save);
+
+    // The upgrade ends the recovery. It needs the named stores removed, which deletes data, so
+    // these steps are not the first cure.
+    let named =
+        context.facts.recovery.as_ref().map_or(Vec::new(), |recovery| recovery.named.clone());
+    let mut steps = lost::before_upgrade(snapshot, &named);
+    steps.extend(bug.upgrade(snapshot));
+    // Further steps depend on the Regions' state afterwards.
+    steps.push(PlannedCommand::Save("pd-ctl region > region.json".to_owned()));
+
     let mut explanation = Explanation::new(Prognosis::Stays)
         .because([text!(lang, "cause-tiflash-ahead")])
-        .cured_by(bug.upgrade_to(input).map(|to| PlannedCommand::RecoverAgain(Some(to))))
+        .cured_by(
+            bug.upgrade_to(snapshot).map(|release| PlannedCommand::RecoverAgain(Some(release))),
+        )
         .with_bug(bug);
     explanation.cures.push(Cure { gives_up: named, is_repeat: true, steps });
     explanation
 }
 
-/// The steps of the next recovery are with the lost majority. This names the way there.
+/// Explains a recovery that waits for `dead` stores that its command did not name. Either they are
+/// started, or the recovery is ended and run again with them.
+fn explain_wait_for_dead_stores(context: Context<'_>, dead: Vec<StoreId>) -> Explanation {
+    let Context { snapshot, plan, lang, .. } = context;
+    let mut start = PlannedCommand::start(snapshot, &dead);
+    start.push(PlannedCommand::show(snapshot));
+
+    let mut recover_again = Vec::new();
+    if plan.recovery.obstacles.is_empty() {
+        recover_again = vec![
+            // A new leader of PD knows nothing of the running recovery.
+            PlannedCommand::ResignLeader,
+            Wait::NoRecovery.into(),
+            PlannedCommand::RemoveFailedStores(plan.recovery.named.clone()),
+            PlannedCommand::show(snapshot),
+            Wait::AllRegions.into(),
+        ];
+        recover_again.extend(lost::remove(snapshot, &plan.recovery.named, Vec::new()));
+    }
+
+    Explanation::new(Prognosis::Stays)
+        .because([text!(lang, "cause-silent", stores = list(lang, &dead))])
+        .because(plan.recovery.obstacles.iter().map(|reason| obstacle(reason, lang)))
+        .cured_by(start)
+        .if_lost(dead, recover_again)
+        .with_bug(&bugs::NO_TIMEOUT)
+}
+
+/// Explains a recovery that has failed. The steps of the next one belong to the finding of the lost
+/// majority, so this cure only points there.
 pub(super) fn recovery_failed(context: Context<'_>) -> Explanation {
-    let explanation = Explanation::new(Prognosis::WithOthers)
-        .cured_by(after_failure(context.input, context.recovery));
-    if bugs::auto_detect_fails(context.input) {
+    let mut explanation = Explanation::new(Prognosis::WithOthers)
+        .cured_by(after_failure(context.snapshot, context.recovery));
+    if bugs::auto_detect_fails(context.snapshot) {
         return explanation.because([text!(context.lang, "cause-auto-detect")]);
     }
-    let bug = bugs::of_recovery(context.input, context.facts.recovery.as_ref());
-    explanation
-        .because(bug.map(|_| text!(context.lang, "cause-tiflash-ahead")))
-        .with_bug(bug.or(bugs::NEVER_REPORTS.if_in(context.input)))
+    let bug = bugs::of_recovery(context.snapshot, context.facts.recovery.as_ref());
+    if bug.is_some() {
+        explanation.causes.push(text!(context.lang, "cause-tiflash-ahead"));
+    }
+    explanation.with_bug(bug.or(bugs::NEVER_REPORTS.if_in(context.snapshot)))
 }

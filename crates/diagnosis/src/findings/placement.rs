@@ -1,4 +1,5 @@
-//! Placement shortfalls across many Regions, and the new stores that would end them.
+//! Asks the model of PD's rule checker why Regions cannot be repaired, and which new stores would
+//! let it. A *shortfall* is a placement rule for which PD finds too few stores.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,23 +14,24 @@ use text::{Lang, list, text};
 
 use crate::Plan;
 use crate::cure::commands::{NewStore, PlannedCommand};
+use crate::facts::regions_on;
 use crate::releases::LATEST;
 use cluster_files::Snapshot;
 
-/// How many different causes are told.
+/// How many different causes are listed.
 const MOST_CAUSES: usize = 5;
 
-/// The outcome of PD's rule checker for some Regions.
+/// Everything that keeps PD's rule checker from repairing some Regions.
 #[derive(Default)]
 pub(crate) struct Blockage {
     /// For each rule that is not met, and each set of stores that leave it, the worst case.
     pub(crate) shortfalls: Vec<Shortfall>,
-    /// Dead or leaving members that PD keeps although every rule is met.
+    /// The dead or leaving peers that PD keeps although every rule is met.
     pub(crate) kept: Vec<(RegionId, StoreId)>,
 }
 
 impl Blockage {
-    /// Runs the rule checker of the cluster's release, or else of the latest one.
+    /// Runs the rule checker on the `regions`, as the cluster's release does, or else the latest.
     pub(crate) fn of<'a>(
         facts: &'a Facts<'a>,
         regions: impl Iterator<Item = &'a RegionFacts<'a>>,
@@ -38,16 +40,17 @@ impl Blockage {
         let mut worst: BTreeMap<(String, String, Vec<StoreId>), Shortfall> = BTreeMap::new();
         let mut kept = Vec::new();
         for region in regions {
+            // The checker can end in several ways, and all of them count.
             for ending in placement.endings(region) {
                 if ending.shortfalls.is_empty() {
                     kept.extend(ending.kept.iter().map(|store| (region.region.id, *store)));
                 }
                 for shortfall in &ending.shortfalls {
-                    let (rule, leaving) = (&shortfall.rule, shortfall.leaving.clone());
-                    let key = (rule.group.id.clone(), rule.id.clone(), leaving);
-                    let known = worst.entry(key).or_insert_with(|| shortfall.clone());
-                    if known.missing < shortfall.missing {
-                        known.clone_from(shortfall);
+                    let rule = &shortfall.rule;
+                    let key = (rule.group.id.clone(), rule.id.clone(), shortfall.leaving.clone());
+                    let worst_so_far = worst.entry(key).or_insert_with(|| shortfall.clone());
+                    if worst_so_far.missing < shortfall.missing {
+                        worst_so_far.clone_from(shortfall);
                     }
                 }
             }
@@ -62,7 +65,7 @@ impl Blockage {
         self
     }
 
-    /// The causes in words.
+    /// Describes the first few distinct shortfalls, and says so if the rules were only assumed.
     pub(crate) fn causes(&self, facts: &Facts<'_>, lang: Lang) -> Vec<String> {
         let mut causes: Vec<String> = Vec::new();
         for cause in self.shortfalls.iter().map(|shortfall| cause(shortfall, lang)) {
@@ -76,7 +79,7 @@ impl Blockage {
         causes
     }
 
-    /// Frees the disks that alone keep the replicas out, if any do.
+    /// The step that frees disk space, if low space is the only reason for all shortfalls.
     pub(crate) fn free_disks(&self) -> Option<PlannedCommand> {
         let mut stores = BTreeSet::new();
         for shortfall in &self.shortfalls {
@@ -89,25 +92,33 @@ impl Blockage {
     /// The stores to add, with the labels that the rules need.
     pub(crate) fn new_stores(&self, facts: &Facts<'_>) -> Vec<NewStore> {
         let mut shortfalls: Vec<&Shortfall> = self.shortfalls.iter().collect();
-        // A store with certain labels may also do for a rule that asks for none.
-        shortfalls.order_by_key(|it| std::cmp::Reverse((it.rule.constraints.len(), it.missing)));
+        // No scale-out helps if the checker itself is at fault, or a rule asks for more replicas
+        // than a Region can have.
+        shortfalls.retain(|shortfall| {
+            shortfall.hindrance != Hindrance::Checker && shortfall.missing <= MAX_REPLICAS
+        });
+        // Strictest rules first: a store with certain labels may also do for a rule that asks for
+        // none.
+        shortfalls.order_by_key(|shortfall| {
+            std::cmp::Reverse((shortfall.rule.constraints.len(), shortfall.missing))
+        });
+
         let mut stores: Vec<NewStore> = Vec::new();
-        // No scale-out meets a rule that asks for more replicas than a Region can have.
-        shortfalls.retain(|it| it.hindrance != Hindrance::Checker && it.missing <= MAX_REPLICAS);
         for shortfall in shortfalls {
+            // Each store planned so far can take one of this rule's missing replicas.
             let mut unused = stores.clone();
             for nth in 0..shortfall.missing as usize {
-                let (needed, usual) = labels(facts, shortfall, nth);
+                let (required, inherited) = labels(facts, shortfall, nth);
                 let engine = shortfall.rule.engine();
                 let suits = |store: &NewStore| {
                     store.engine == engine
-                        && needed.iter().all(|(key, it)| store.labels.get(key) == Some(it))
+                        && required.iter().all(|(key, value)| store.labels.get(key) == Some(value))
                 };
                 match unused.iter().position(suits) {
-                    Some(at) => drop(unused.remove(at)),
+                    Some(index) => drop(unused.remove(index)),
                     None => stores.push(NewStore {
                         engine,
-                        labels: usual.into_iter().chain(needed).collect(),
+                        labels: inherited.into_iter().chain(required).collect(),
                     }),
                 }
             }
@@ -118,33 +129,41 @@ impl Blockage {
 
 type Labels = BTreeMap<String, String>;
 
-/// The labels that the `nth` new store for a rule needs, and the other location labels of the store
-/// that it replaces.
+/// Returns the labels that the `nth` new store for a rule must have, and its other location labels.
+/// Values are taken from the store that it replaces, or else are placeholders.
 fn labels(facts: &Facts<'_>, shortfall: &Shortfall, nth: usize) -> (Labels, Labels) {
     let rule = &shortfall.rule;
-    let old = shortfall.leaving.get(nth).and_then(|store| facts.stores.get(store));
+    let replaced = shortfall.leaving.get(nth).and_then(|store| facts.stores.get(store));
     let location = |key: &String| {
-        let value = old.map(|store| store.meta.label(key)).filter(|value| !value.is_empty());
-        let new = || format!("NEW_{}_{}", key.to_ascii_uppercase(), nth + 1);
-        (key.clone(), value.map_or_else(new, str::to_owned))
+        let value = replaced.map(|store| store.meta.label(key)).filter(|value| !value.is_empty());
+        let placeholder = || format!("NEW_{}_{}", key.to_ascii_uppercase(), nth + 1);
+        (key.clone(), value.map_or_else(placeholder, str::to_owned))
     };
-    let isolated = rule.location_labels.iter().position(|key| *key == rule.isolation_level);
-    let (isolating, others) = rule.location_labels.split_at(isolated.map_or(0, |at| at + 1));
-    let mut needed: Labels = isolating.iter().map(location).collect();
+
+    // The location labels down to the isolation level are required.
+    let isolation_index = rule.location_labels.iter().position(|key| *key == rule.isolation_level);
+    let (isolating, others) =
+        rule.location_labels.split_at(isolation_index.map_or(0, |index| index + 1));
+    let mut required: Labels = isolating.iter().map(location).collect();
+
+    // So are the labels that the rule's constraints ask for.
     for LabelConstraint { key, op, values } in
-        rule.constraints.iter().filter(|it| it.key != "engine")
+        rule.constraints.iter().filter(|constraint| constraint.key != "engine")
     {
-        let (key, usual) = location(key);
+        let (key, default_value) = location(key);
         let value = match op {
-            LabelOp::In if !values.contains(&usual) => values.get(nth).or(values.first()).cloned(),
-            LabelOp::In | LabelOp::Exists => Some(usual),
+            LabelOp::In if !values.contains(&default_value) => {
+                values.get(nth).or(values.first()).cloned()
+            }
+            LabelOp::In | LabelOp::Exists => Some(default_value),
             LabelOp::NotIn | LabelOp::NotExists => None,
         };
-        needed.extend(value.map(|value| (key, value)));
+        required.extend(value.map(|value| (key, value)));
     }
-    (needed, others.iter().map(location).collect())
+    (required, others.iter().map(location).collect())
 }
 
+/// Says in a sentence why PD cannot meet a rule.
 fn cause(shortfall: &Shortfall, lang: Lang) -> String {
     let Rule { count, constraints, isolation_level: level, .. } = &shortfall.rule;
     let (group, id) = shortfall.rule.name();
@@ -154,13 +173,22 @@ fn cause(shortfall: &Shortfall, lang: Lang) -> String {
             text!(lang, "cause-few-stores", engine = shortfall.rule.engine().name(), rule, count)
         }
         Hindrance::Constraints => {
-            let words = |it: &LabelConstraint| {
-                format!("{} {} {}", it.key, it.op.name(), it.values.join("|")).trim_end().to_owned()
+            let describe = |constraint: &LabelConstraint| {
+                format!(
+                    "{} {} {}",
+                    constraint.key,
+                    constraint.op.name(),
+                    constraint.values.join("|")
+                )
+                .trim_end()
+                .to_owned()
             };
-            // TiDB keeps every policy off TiFlash, which explains nothing.
-            let asked =
-                constraints.iter().filter(|it| it.key != "engine" || constraints.len() == 1);
-            let constraints = list(lang, &asked.map(words).collect::<Vec<_>>());
+            // TiDB adds a constraint on `engine` to every placement policy, so that one explains
+            // nothing.
+            let relevant = constraints
+                .iter()
+                .filter(|constraint| constraint.key != "engine" || constraints.len() == 1);
+            let constraints = list(lang, &relevant.map(describe).collect::<Vec<_>>());
             text!(lang, "cause-constraints", rule, count, constraints)
         }
         Hindrance::Isolation => text!(lang, "cause-isolation", rule, level, count),
@@ -169,7 +197,7 @@ fn cause(shortfall: &Shortfall, lang: Lang) -> String {
     }
 }
 
-/// The snapshot with other states for some stores.
+/// A copy of the facts in which the `stores` have another status.
 pub(crate) fn with_status<'a>(
     facts: &Facts<'a>,
     stores: &[StoreId],
@@ -182,17 +210,17 @@ pub(crate) fn with_status<'a>(
     changed
 }
 
-/// The TiKV stores that the rules lack once the plan's stores are given up.
+/// The TiKV stores to add so that the placement rules can be met once the plan's stores are given
+/// up.
 pub(crate) fn after_recovery(snapshot: &Snapshot, plan: &Plan) -> Vec<NewStore> {
     let mut facts = with_status(&crate::facts::of(snapshot), &plan.failed, StoreStatus::Tombstone);
     // The recovery keeps the Offline stores, and needs all others alive.
-    let left = facts.stores.values_mut().filter(|store| !store.is_removed());
-    left.for_each(|store| {
-        (store.record, store.is_heard) = (Record::Status(StoreStatus::Up), Some(true))
-    });
-    let lost: BTreeSet<StoreId> = plan.failed.iter().chain(&plan.gone).copied().collect();
-    let is_hit =
-        |it: &&RegionFacts<'_>| it.region.peers.iter().any(|peer| lost.contains(&peer.store));
-    let blockage = Blockage::of(&facts, facts.regions.iter().filter(is_hit));
+    for store in facts.stores.values_mut().filter(|store| !store.is_removed()) {
+        store.record = Record::Status(StoreStatus::Up);
+        store.is_heard = Some(true);
+    }
+
+    let lost = plan.given_up();
+    let blockage = Blockage::of(&facts, regions_on(&facts, &lost));
     blockage.only(|shortfall| shortfall.rule.engine() == Engine::TiKv).new_stores(&facts)
 }

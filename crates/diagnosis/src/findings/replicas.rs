@@ -1,4 +1,6 @@
-//! Cures for replicas that are missing, dead or behind.
+//! The causes and cures for replicas that are missing, dead or behind. Each `explain_` function
+//! handles one kind of *observation* of the health rules. A *shortfall* is a placement rule for
+//! which PD finds too few stores. A *reset* sets a table's TiFlash replica count to 0 and back.
 
 use std::collections::BTreeSet;
 
@@ -14,98 +16,118 @@ use super::{Context, Explanation, Prognosis, bugs, settings};
 use crate::cure::commands::{NamedTable, PlannedCommand};
 use crate::cure::waits::Wait;
 
-/// Replaces the learners: by a reset where the table has no working TiFlash replica to lose, and
-/// else one by one.
-pub(super) fn dead_learner(context: Context<'_>, found: &Observation) -> Explanation {
-    let Context { input, facts, lang, .. } = context;
-    let is_dead =
-        |peer: &&Peer| found.stores.contains(&peer.store) && !facts.serves_tiflash(**peer);
-    let dead = |facts: &RegionFacts<'_>| {
-        let dead = facts.region.peers.iter().filter(is_dead);
-        Vec::from_iter(dead.map(|peer| (facts.region.id, peer.store)))
-    };
-
-    // A reset costs nothing only where a Region of the table has no working learner anyway.
-    let is_unserved =
-        |it: &&RegionFacts<'_>| !it.region.peers.iter().any(|peer| facts.serves_tiflash(*peer));
-    let unserved = context.regions(found).filter(is_unserved);
-    let unserved =
-        unserved.flat_map(|region| facts.tiflash_tables_of(region)).map(|table| table.id);
-    let mut tables = NamedTable::all(input, unserved.collect::<BTreeSet<TableId>>().into_iter());
-    // PD removes the learners that a table no longer wants only while the voters are healthy.
-    let voters = [Code::FewReplicas, Code::DownPeer, Code::RuleUnmet, Code::StoreDown];
-    let can_reset = !voters.iter().any(|code| context.has(*code));
-    tables.retain(|table| can_reset && table.tiflash_replicas(input).is_some());
-    let reset: BTreeSet<TableId> = tables.iter().flat_map(|table| &table.ids).copied().collect();
-    let is_reset = |region: &&RegionFacts<'_>| {
-        let mut of_region = facts.tiflash_tables_of(region).peekable();
-        of_region.peek().is_some() && of_region.all(|table| reset.contains(&table.id))
-    };
-    let others = context.regions(found).filter(|region| !is_reset(region));
-    let mut steps = PlannedCommand::remove_peers(input, others.flat_map(dead));
-    steps.extend(PlannedCommand::reset_tiflash(input, &tables, tiflash_stores(context)));
-    steps.extend(tables.iter().filter_map(|table| until_ready(context, table)));
+/// Advises replacing dead TiFlash learners: by a reset where the table has no working replica to
+/// lose, and otherwise by removing them one by one.
+pub(super) fn dead_learner(context: Context<'_>, observation: &Observation) -> Explanation {
+    let Context { snapshot, facts, lang, .. } = context;
     let mut explanation = Explanation::new(Prognosis::Stays).with_bug(&bugs::DEAD_LEARNERS);
     if is_out(context) {
         return explanation;
     }
 
-    // Without PD's account or a log, only the members on removed stores point to a recovery.
-    let is_proven = facts.recovery.as_ref().is_some_and(|shown| !shown.destroyed.is_empty());
-    let mut check = Vec::new();
+    // Unless PD's account of a recovery or a log confirms them, the learners may only be cut off.
+    let is_proven = facts.recovery.as_ref().is_some_and(|recovery| !recovery.destroyed.is_empty());
+    let mut network_check = Vec::new();
     if !is_proven && !facts.knows_logs {
         explanation.causes.push(text!(lang, "cause-maybe-network"));
-        check.push(PlannedCommand::CheckNetwork(found.stores.clone()));
+        network_check.push(PlannedCommand::CheckNetwork(observation.stores.clone()));
     }
-    explanation = explanation.cured_by(check.iter().cloned().chain(steps));
+
+    let is_dead =
+        |peer: &&Peer| observation.stores.contains(&peer.store) && !facts.serves_tiflash(**peer);
+    let dead_learners = |facts: &RegionFacts<'_>| {
+        let dead = facts.region.peers.iter().filter(is_dead);
+        Vec::from_iter(dead.map(|peer| (facts.region.id, peer.store)))
+    };
+
+    // First cure: reset some tables, and remove the learners that no reset covers.
+    let tables = tables_to_reset(context, observation);
+    let reset_ids: BTreeSet<TableId> =
+        tables.iter().flat_map(|table| &table.ids).copied().collect();
+    let is_reset = |region: &&RegionFacts<'_>| {
+        let mut region_tables = facts.tiflash_tables_of(region).peekable();
+        region_tables.peek().is_some() && region_tables.all(|table| reset_ids.contains(&table.id))
+    };
+    let not_reset = context.regions(observation).filter(|region| !is_reset(region));
+    let mut steps = network_check.clone();
+    steps.extend(PlannedCommand::remove_peers(snapshot, not_reset.flat_map(dead_learners)));
+    steps.extend(PlannedCommand::reset_tiflash(snapshot, &tables, tiflash_stores(context)));
+    steps.extend(tables.iter().filter_map(|table| until_ready(context, table)));
+    explanation = explanation.cured_by(steps);
     if tables.is_empty() {
         return explanation;
     }
-    let removals = PlannedCommand::remove_peers(input, context.regions(found).flat_map(dead));
-    explanation.cured_by(check.into_iter().chain(removals))
+
+    // Second cure: remove every dead learner, without a reset.
+    let removals = PlannedCommand::remove_peers(
+        snapshot,
+        context.regions(observation).flat_map(dead_learners),
+    );
+    explanation.cured_by(network_check.into_iter().chain(removals))
 }
 
-pub(super) fn tiflash_missing(context: Context<'_>, found: &Observation) -> Explanation {
-    let Context { input, facts, lang, .. } = context;
+/// The tables with dead learners for which a reset costs nothing, because one of their Regions has
+/// no working learner anyway.
+fn tables_to_reset(context: Context<'_>, observation: &Observation) -> Vec<NamedTable> {
+    let Context { snapshot, facts, .. } = context;
+    // PD removes the learners that a table no longer wants only while the voters are healthy.
+    let voter_faults = [Code::FewReplicas, Code::DownPeer, Code::RuleUnmet, Code::StoreDown];
+    if voter_faults.iter().any(|code| context.has(*code)) {
+        return Vec::new();
+    }
+
+    let mut ids = BTreeSet::new();
+    for region in context.regions(observation) {
+        if !region.region.peers.iter().any(|peer| facts.serves_tiflash(*peer)) {
+            ids.extend(facts.tiflash_tables_of(region).map(|table| table.id));
+        }
+    }
+    let mut tables = NamedTable::all(snapshot, ids.into_iter());
+    // The replica count has to be known in order to set it back.
+    tables.retain(|table| table.tiflash_replicas(snapshot).is_some());
+    tables
+}
+
+/// Explains tables that lack TiFlash replicas. It tries these causes in turn: PD finds no store,
+/// TiDB has written no placement rule, or PD waits for something else.
+pub(super) fn tiflash_missing(context: Context<'_>, observation: &Observation) -> Explanation {
+    let Context { snapshot, facts, lang, .. } = context;
     if !facts.knows_stores || !facts.knows_regions {
         return Explanation::new(Prognosis::Unknown).cured_by(context.missing_answers());
     }
-    let named = NamedTable::all(input, found.tables.iter().copied());
-    let stores = tiflash_stores(context);
-    // TiDB does not count a learner on an Offline store, so a Region may lack none and yet be late.
-    let is_of_table = |it: &&RegionFacts<'_>| {
-        facts.tiflash_tables_of(it).any(|table| found.tables.binary_search(&table.id).is_ok())
+    let named = NamedTable::all(snapshot, observation.tables.iter().copied());
+
+    // Check all Regions of the tables. TiDB does not count a learner on an Offline store, so a
+    // Region can hold a table back without lacking one.
+    let is_of_tables = |region: &&RegionFacts<'_>| {
+        facts
+            .tiflash_tables_of(region)
+            .any(|table| observation.tables.binary_search(&table.id).is_ok())
     };
-    let blockage = Blockage::of(facts, facts.regions.iter().filter(is_of_table))
-        .only(|it| it.rule.engine() == Engine::TiFlash && !is_only_silent(context, it));
-    let is_leaving = |it: &Shortfall| it.leaving.iter().any(|id| facts.runs(*id) == Some(true));
-    if !blockage.shortfalls.is_empty() && blockage.shortfalls.iter().all(is_leaving) {
-        return Explanation::new(Prognosis::WithOthers).because(blockage.causes(facts, lang));
-    }
+    let blockage =
+        Blockage::of(facts, facts.regions.iter().filter(is_of_tables)).only(|shortfall| {
+            shortfall.rule.engine() == Engine::TiFlash && !is_only_silent(context, shortfall)
+        });
     if !blockage.shortfalls.is_empty() {
-        let too_many = named.iter().filter(|table| table.tiflash_replicas(input) > Some(stores));
-        let fewer: Vec<_> = too_many.map(|table| table.set_tiflash(input, stores)).collect();
-        let more = PlannedCommand::scale_out(input, blockage.new_stores(facts));
-        // Without any store, a smaller number would give up TiFlash altogether.
-        let [first, second] = if stores > 0 { [fewer, more] } else { [more, fewer] };
-        let explanation = Explanation::new(Prognosis::Stays).because(blockage.causes(facts, lang));
-        return explanation.cured_by(blockage.free_disks()).cured_by(first).cured_by(second);
+        return explain_too_few_tiflash_stores(context, &blockage, &named);
     }
+
     let has_rule = |id: &TableId| {
-        let rules = facts.rules.at(&input.record_prefix(*id));
+        let rules = facts.rules.at(&snapshot.record_prefix(*id));
         rules.iter().any(|rule| rule.engine() == Engine::TiFlash)
     };
-    let (ruled, unruled): (Vec<_>, Vec<_>) =
+    let (with_rule, without_rule): (Vec<_>, Vec<_>) =
         named.into_iter().partition(|table| table.ids.iter().any(has_rule));
-    if !unruled.is_empty() {
-        let names: Vec<&str> = unruled.iter().map(|table| table.name.as_str()).collect();
+    if !without_rule.is_empty() {
+        let names: Vec<&str> = without_rule.iter().map(|table| table.name.as_str()).collect();
         // TiDB ignores a statement that asks for the same number again, so it takes a reset.
-        let reset = PlannedCommand::reset_tiflash(input, &unruled, stores);
-        let waits = unruled.iter().filter_map(|table| until_ready(context, table));
+        let reset = PlannedCommand::reset_tiflash(snapshot, &without_rule, tiflash_stores(context));
+        let waits = without_rule.iter().filter_map(|table| until_ready(context, table));
         return Explanation::new(Prognosis::Unknown)
             .because([text!(lang, "cause-no-rule", tables = list(lang, &names))])
             .cured_by(reset.into_iter().chain(waits));
     }
+
     let silent = silent_stores(context, Engine::TiFlash);
     if let Some(explanation) = waiting_for_others(context, &silent) {
         return explanation;
@@ -113,52 +135,105 @@ pub(super) fn tiflash_missing(context: Context<'_>, found: &Observation) -> Expl
     if context.has(Code::DownPeer) {
         return Explanation::new(Prognosis::WithOthers);
     }
-    let waits = ruled.iter().filter_map(|table| until_ready(context, table));
-    let explanation = Explanation::new(prognosis(context)).cured_by(waits);
-    let is_offline = |peer: &Peer| {
-        facts.stores.get(&peer.store).is_some_and(|it| it.status() == Some(StoreStatus::Offline))
-    };
-    let behind: Vec<_> =
-        context.regions(found).filter(|it| it.region.peers.iter().any(is_offline)).collect();
-    match bugs::BEHIND_OFFLINE.if_in(input) {
-        Some(bug) if !behind.is_empty() => {
-            let add = |facts: &RegionFacts<'_>| {
-                let mut stores = context.facts.in_service(Engine::TiFlash).map(|it| it.meta.id);
-                let store = stores.find(|store| facts.region.peer_on(*store).is_none())?;
-                Some(PlannedCommand::AddLearner(facts.region.id, store))
-            };
-            Explanation::new(Prognosis::WithOthers)
-                .because([text!(lang, "cause-behind-offline")])
-                .cured_by(behind.into_iter().filter_map(add))
-                .with_bug(bug)
-        }
-        Some(_) | None => explanation,
+    if let Some(explanation) = explain_offline_peer_bug(context, observation) {
+        return explanation;
     }
+    let waits = with_rule.iter().filter_map(|table| until_ready(context, table));
+    Explanation::new(prognosis(context)).cured_by(waits)
 }
 
-pub(super) fn voters_missing(context: Context<'_>, found: &Observation) -> Explanation {
-    let Context { input, facts, lang, .. } = context;
+/// Explains `tables` for whose TiFlash replicas PD finds too few stores. The cures free disk space,
+/// lower the replica count, or add stores.
+fn explain_too_few_tiflash_stores(
+    context: Context<'_>,
+    blockers: &Blockage,
+    tables: &[NamedTable],
+) -> Explanation {
+    let Context { snapshot, facts, lang, .. } = context;
+    let causes = blockers.causes(facts, lang);
+    // The scale-in of a running store has a finding and cures of its own.
+    let is_due_to_scale_in =
+        |shortfall: &Shortfall| shortfall.leaving.iter().any(|id| facts.runs(*id) == Some(true));
+    if blockers.shortfalls.iter().all(is_due_to_scale_in) {
+        return Explanation::new(Prognosis::WithOthers).because(causes);
+    }
+
+    let store_count = tiflash_stores(context);
+    let too_many =
+        tables.iter().filter(|table| table.tiflash_replicas(snapshot) > Some(store_count));
+    let fewer_replicas: Vec<_> =
+        too_many.map(|table| table.set_tiflash(snapshot, store_count)).collect();
+    let more_stores = PlannedCommand::scale_out(snapshot, blockers.new_stores(facts));
+    let explanation =
+        Explanation::new(Prognosis::Stays).because(causes).cured_by(blockers.free_disks());
+    if store_count == 0 {
+        // A lower count would give up TiFlash altogether, so it is the last choice.
+        return explanation.cured_by(more_stores).cured_by(fewer_replicas);
+    }
+    explanation.cured_by(fewer_replicas).cured_by(more_stores)
+}
+
+/// With pd#10924, PD adds a missing learner only after it has moved the Region's peer off an
+/// Offline store. The cure adds the learner by hand. `None` if the bug does not apply.
+fn explain_offline_peer_bug(
+    context: Context<'_>,
+    observation: &Observation,
+) -> Option<Explanation> {
+    let Context { snapshot, facts, lang, .. } = context;
+    let bug = bugs::BEHIND_OFFLINE.if_in(snapshot)?;
+    let is_offline = |peer: &Peer| {
+        facts
+            .stores
+            .get(&peer.store)
+            .is_some_and(|store| store.status() == Some(StoreStatus::Offline))
+    };
+    let regions = context.regions(observation).map(|facts| facts.region);
+    let blocked: Vec<_> = regions.filter(|region| region.peers.iter().any(is_offline)).collect();
+    if blocked.is_empty() {
+        return None;
+    }
+
+    let mut steps = Vec::new();
+    for region in blocked {
+        let mut tiflash = facts.in_service(Engine::TiFlash).map(|store| store.meta.id);
+        if let Some(store) = tiflash.find(|store| region.peer_on(*store).is_none()) {
+            steps.push(PlannedCommand::AddLearner(region.id, store));
+        }
+    }
+    let explanation =
+        Explanation::new(Prognosis::WithOthers).because([text!(lang, "cause-behind-offline")]);
+    Some(explanation.cured_by(steps).with_bug(bug))
+}
+
+/// Explains Regions with too few voters. If PD finds no store for them, the cures free disk space
+/// or add stores. Otherwise PD repairs them, perhaps after other findings are cured.
+pub(super) fn voters_missing(context: Context<'_>, observation: &Observation) -> Explanation {
+    let Context { snapshot, facts, lang, .. } = context;
     if !facts.knows_stores {
         return Explanation::new(Prognosis::Unknown);
     }
-    let blockage = Blockage::of(facts, context.regions(found))
-        .only(|it| it.rule.engine() == Engine::TiKv && !is_only_silent(context, it));
+    let blockage = Blockage::of(facts, context.regions(observation)).only(|shortfall| {
+        shortfall.rule.engine() == Engine::TiKv && !is_only_silent(context, shortfall)
+    });
     if !blockage.shortfalls.is_empty() && !is_out(context) {
         return Explanation::new(Prognosis::Stays)
             .because(blockage.causes(facts, lang))
             .cured_by(blockage.free_disks())
-            .cured_by(PlannedCommand::scale_out(input, blockage.new_stores(facts)));
+            .cured_by(PlannedCommand::scale_out(snapshot, blockage.new_stores(facts)));
     }
-    waiting_for_others(context, &silent_stores(context, Engine::TiKv)).unwrap_or_else(|| {
-        Explanation::new(if context.has(Code::DownPeer) {
-            Prognosis::WithOthers
-        } else {
-            prognosis(context)
-        })
-    })
+
+    if let Some(explanation) = waiting_for_others(context, &silent_stores(context, Engine::TiKv)) {
+        return explanation;
+    }
+    if context.has(Code::DownPeer) {
+        return Explanation::new(Prognosis::WithOthers);
+    }
+    Explanation::new(prognosis(context))
 }
 
-pub(super) fn dead_peer(context: Context<'_>, found: &Observation) -> Explanation {
+/// Explains peers on stores that were removed. Those that PD would keep for good have to be removed
+/// by hand.
+pub(super) fn dead_peer(context: Context<'_>, observation: &Observation) -> Explanation {
     let Context { facts, lang, .. } = context;
     if !facts.knows_stores || !facts.knows_regions {
         return Explanation::new(Prognosis::Unknown).cured_by(context.missing_answers());
@@ -166,32 +241,31 @@ pub(super) fn dead_peer(context: Context<'_>, found: &Observation) -> Explanatio
     if let Some(explanation) = waiting_for_others(context, &[]) {
         return explanation;
     }
-    let Blockage { shortfalls, mut kept } = Blockage::of(facts, context.regions(found));
-    let blocked: BTreeSet<RegionId> = context
-        .diagnosis
-        .get(Code::DeadLearner)
-        .into_iter()
-        .flat_map(|it| &it.regions)
-        .copied()
-        .collect();
+
+    // PD cannot repair a Region with a dead learner, which has a cure of its own.
+    let Blockage { shortfalls, mut kept } = Blockage::of(facts, context.regions(observation));
+    let dead_learners = context.diagnosis.get(Code::DeadLearner);
+    let blocked: BTreeSet<RegionId> =
+        dead_learners.into_iter().flat_map(|other| &other.regions).copied().collect();
     let is_blocked =
         !shortfalls.is_empty() || kept.iter().any(|(region, _)| blocked.contains(region));
+
     // A store without a record may run, and its peers with it.
     let is_surely_dead =
         |store: &StoreId| facts.stores.contains_key(store) || !context.has(Code::NoLeader);
     kept.retain(|(region, store)| {
-        found.stores.contains(store) && !blocked.contains(region) && is_surely_dead(store)
+        observation.stores.contains(store) && !blocked.contains(region) && is_surely_dead(store)
     });
-    match (kept.is_empty(), is_blocked) {
-        (false, _) => Explanation::new(Prognosis::Stays)
+    if !kept.is_empty() {
+        return Explanation::new(Prognosis::Stays)
             .because([text!(lang, "cause-kept")])
-            .cured_by(PlannedCommand::remove_peers(context.input, kept)),
-        (true, true) => Explanation::new(Prognosis::WithOthers),
-        (true, false) => Explanation::new(prognosis(context)),
+            .cured_by(PlannedCommand::remove_peers(context.snapshot, kept));
     }
+    Explanation::new(if is_blocked { Prognosis::WithOthers } else { prognosis(context) })
 }
 
-pub(super) fn down_peer(context: Context<'_>, found: &Observation) -> Explanation {
+/// Explains peers that their leaders report as down although their stores run.
+pub(super) fn down_peer(context: Context<'_>, observation: &Observation) -> Explanation {
     if !context.facts.knows_stores {
         return Explanation::new(Prognosis::Unknown).cured_by(context.missing_answers());
     }
@@ -201,14 +275,14 @@ pub(super) fn down_peer(context: Context<'_>, found: &Observation) -> Explanatio
 
     // Several causes look alike here, so they are named, and each step is harmless.
     let Context { facts, lang, .. } = context;
-    let stores = || found.stores.iter().filter_map(|store| facts.stores.get(store));
+    let stores = || observation.stores.iter().filter_map(|store| facts.stores.get(store));
     let mut explanation = Explanation::new(Prognosis::Unknown);
     if stores().any(|store| store.has_just_started(facts.now_ms))
         && context.has(Code::StoreRestarted)
     {
         explanation.causes.push(text!(lang, "cause-just-started"));
     }
-    let mut steps = vec![PlannedCommand::CheckNetwork(found.stores.clone())];
+    let mut steps = vec![PlannedCommand::CheckNetwork(observation.stores.clone())];
     if stores().any(|store| store.meta.engine == Engine::TiFlash) {
         explanation.causes.push(text!(lang, "cause-down-learner"));
         let search = "grep 'tombstone peer' tiflash_tikv.log > destroyed.log";
@@ -217,23 +291,26 @@ pub(super) fn down_peer(context: Context<'_>, found: &Observation) -> Explanatio
     explanation.cured_by(steps)
 }
 
-pub(super) fn pending_peer(context: Context<'_>, found: &Observation) -> Explanation {
-    if found.code == Code::PendingPeer {
+/// Explains peers that are behind. There is a cure only if their snapshots keep being canceled.
+pub(super) fn pending_peer(context: Context<'_>, observation: &Observation) -> Explanation {
+    if observation.code == Code::PendingPeer {
         return Explanation::new(Prognosis::Unknown);
     }
-    let upgrade = bugs::SNAPSHOTS.if_in(context.input).and_then(|bug| bug.upgrade(context.input));
+    let upgrade =
+        bugs::SNAPSHOTS.if_in(context.snapshot).and_then(|bug| bug.upgrade(context.snapshot));
     Explanation::new(Prognosis::Stays)
         .cured_by([PlannedCommand::PauseWrites])
         .cured_by(upgrade)
         .with_bug(&bugs::SNAPSHOTS)
 }
 
-/// The course of a repair that PD's rule checker finds: certain only if all its inputs are known,
-/// and no store is unfit. An operator waits for a store that is silent, cut off or full.
+/// Whether PD's rule checker will finish a repair by itself. That is certain only if its rules and
+/// limit are known and all stores are fit: an operator waits for a store that is silent, cut off or
+/// full.
 pub(super) fn prognosis(context: Context<'_>) -> Prognosis {
     let facts = context.facts;
     let is_awaited =
-        |it: &StoreFacts<'_>| it.is_silent() && it.status() != Some(StoreStatus::Offline);
+        |store: &StoreFacts<'_>| store.is_silent() && store.status() != Some(StoreStatus::Offline);
     let faults = [
         Code::DiskFull,
         Code::DownPeer,
@@ -241,23 +318,27 @@ pub(super) fn prognosis(context: Context<'_>) -> Prognosis {
         Code::StoreBlacklisted,
         Code::StoreSlow,
     ];
-    let is_unfit =
-        facts.stores.values().any(is_awaited) || faults.iter().any(|it| context.has(*it));
-    match facts.knows_rules && facts.scheduling.replica_limit.is_some() && !is_unfit {
-        true => Prognosis::ByItself,
-        false => Prognosis::Unknown,
+    let has_unfit_store =
+        facts.stores.values().any(is_awaited) || faults.iter().any(|code| context.has(*code));
+    if facts.knows_rules && facts.scheduling.replica_limit.is_some() && !has_unfit_store {
+        Prognosis::ByItself
+    } else {
+        Prognosis::Unknown
     }
 }
 
-/// The explanation of a repair that waits for a setting, for leaders, or for `silent` stores.
+/// The explanation for a repair that waits for a setting, for the `silent` stores, or for the end
+/// of an outage; `None` if it waits for none of these.
 fn waiting_for_others(context: Context<'_>, silent: &[StoreId]) -> Option<Explanation> {
     let lang = context.lang;
-    let setting = settings::holding_back(context.facts, lang);
-    let silent =
-        (!silent.is_empty()).then(|| text!(lang, "cause-silent", stores = list(lang, silent)));
-    let causes: Vec<String> = setting.into_iter().chain(silent).collect();
-    (!causes.is_empty() || is_out(context))
-        .then(|| Explanation::new(Prognosis::WithOthers).because(causes))
+    let mut causes = Vec::from_iter(settings::holding_back(context.facts, lang));
+    if !silent.is_empty() {
+        causes.push(text!(lang, "cause-silent", stores = list(lang, silent)));
+    }
+    if causes.is_empty() && !is_out(context) {
+        return None;
+    }
+    Some(Explanation::new(Prognosis::WithOthers).because(causes))
 }
 
 /// Whether Regions lack a leader. That is cured first, and changes what else is needed.
@@ -267,8 +348,11 @@ fn is_out(context: Context<'_>) -> bool {
 }
 
 fn silent_stores(context: Context<'_>, engine: Engine) -> Vec<StoreId> {
-    let stores =
-        context.facts.stores.values().filter(|it| it.meta.engine == engine && it.is_silent());
+    let stores = context
+        .facts
+        .stores
+        .values()
+        .filter(|store| store.meta.engine == engine && store.is_silent());
     stores.map(|store| store.meta.id).collect()
 }
 
@@ -288,11 +372,16 @@ fn tiflash_stores(context: Context<'_>) -> u64 {
         .facts
         .stores
         .values()
-        .filter(|it| it.meta.engine == Engine::TiFlash && !it.is_compute);
-    stores.filter(|it| !it.is_removed() && it.status() != Some(StoreStatus::Offline)).count() as u64
+        .filter(|store| store.meta.engine == Engine::TiFlash && !store.is_compute);
+    stores
+        .filter(|store| !store.is_removed() && store.status() != Some(StoreStatus::Offline))
+        .count() as u64
 }
 
+/// The step that waits until TiDB shows the table's TiFlash replicas as complete.
 fn until_ready(context: Context<'_>, table: &NamedTable) -> Option<PlannedCommand> {
-    let id = table.ids.iter().find(|id| !context.input.partitions.contains_key(id))?;
-    Some(Wait::TiflashReady(context.input.keyspace_of(*id).1).into())
+    // TiDB reports the progress under the ID of the table, not of a partition.
+    let id = table.ids.iter().find(|id| !context.snapshot.partitions.contains_key(id))?;
+    let (_keyspace, id_in_tidb) = context.snapshot.keyspace_of(*id);
+    Some(Wait::TiflashReady(id_in_tidb).into())
 }

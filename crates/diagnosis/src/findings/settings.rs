@@ -1,4 +1,4 @@
-//! Cures for settings and schedulers that hold PD back.
+//! The causes and cures for settings and schedulers that hold PD back.
 
 use sim::ScheduleConfig;
 use sim::health::{Code, Facts, Observation};
@@ -17,18 +17,22 @@ pub(super) fn limits(context: Context<'_>) -> Explanation {
     Explanation::new(Prognosis::Stays).cured_by(zero_limits(context.facts).map(restore))
 }
 
-pub(super) fn evict_leader(context: Context<'_>, found: &Observation) -> Explanation {
-    // On a slow store, the scheduler is the cure.
-    let slow = context.diagnosis.get(Code::StoreSlow).map_or(&[][..], |it| &it.stores);
-    let others = found.stores.iter().filter(|store| !slow.contains(store));
+/// Advises removing the evict-leader scheduler, except from slow stores, where it is itself the
+/// cure.
+pub(super) fn evict_leader(context: Context<'_>, observation: &Observation) -> Explanation {
+    let slow = context.diagnosis.get(Code::StoreSlow).map_or(&[][..], |slow| &slow.stores);
+    let others = observation.stores.iter().filter(|store| !slow.contains(store));
     let mut stores = Vec::from_iter(others.copied().map(Some));
     if stores.is_empty() && !slow.is_empty() {
         return Explanation::new(Prognosis::WithOthers)
             .because([text!(context.lang, "cause-evicts-slow")]);
     }
     if stores.is_empty() {
+        // The files do not name the stores, so remove the scheduler for all.
         stores.push(None);
     }
+
+    // A rolling restart or upgrade evicts leaders, and may still be running.
     let is_rolling = context.has(Code::MixedReleases) || context.has(Code::StoreRestarted);
     let explanation = if is_rolling {
         Explanation::new(Prognosis::Unknown).because([text!(context.lang, "cause-rolling")])
@@ -38,18 +42,22 @@ pub(super) fn evict_leader(context: Context<'_>, found: &Observation) -> Explana
     explanation.cured_by(stores.into_iter().map(PlannedCommand::RemoveEvictLeader))
 }
 
-/// The limits that are 0, each with PD's default.
+/// The names of the schedule limits that are 0, each with PD's default.
 pub(super) fn zero_limits(facts: &Facts<'_>) -> impl Iterator<Item = (&'static str, u64)> {
-    let (given, default) = (&facts.scheduling, ScheduleConfig::default());
+    let given = &facts.scheduling;
+    let default = ScheduleConfig::default();
     let limits = [
         ("leader-schedule-limit", given.leader_limit, default.leader_schedule_limit),
         ("region-schedule-limit", given.region_limit, default.region_schedule_limit),
         ("replica-schedule-limit", given.replica_limit, default.replica_schedule_limit),
     ];
-    limits.into_iter().filter(|(_, limit, _)| *limit == Some(0)).map(|(name, _, to)| (name, to))
+    limits
+        .into_iter()
+        .filter(|(_, limit, _)| *limit == Some(0))
+        .map(|(name, _, default)| (name, default))
 }
 
-/// The setting that keeps PD from adding and removing replicas, in words.
+/// A sentence on the setting that keeps PD from adding and removing replicas, if one does.
 pub(crate) fn holding_back(facts: &Facts<'_>, lang: Lang) -> Option<String> {
     if facts.scheduling.is_halted == Some(true) {
         return Some(text!(lang, "cause-halted"));

@@ -1,4 +1,4 @@
-//! Cures for stores that PD refuses, or has no record of.
+//! The causes and cures for stores that PD refuses, or has no record of.
 
 use sim::StoreId;
 use sim::health::log::Message;
@@ -10,26 +10,30 @@ use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::Task;
 use crate::cure::waits::Wait;
 
-/// A store with an empty data directory asks for a new ID, and PD refuses it because the old ID has
-/// its address. A lost disk looks like one that is not mounted, so that is checked first.
-/// TiKV: `raft_server.rs:try_bootstrap_store`.
-pub(super) fn refused(context: Context<'_>, found: &Observation) -> Explanation {
-    let Context { input, facts, lang, .. } = context;
+/// Explains a store that PD refuses at its start, usually for its address. A store with an empty
+/// data directory asks for a new ID, while its old ID still holds the address. A lost disk looks
+/// like one that is not mounted, so that is checked first. TiKV:
+/// `raft_server.rs:try_bootstrap_store`.
+pub(super) fn refused(context: Context<'_>, observation: &Observation) -> Explanation {
+    let Context { snapshot, facts, lang, .. } = context;
     let mut explanation = Explanation::new(Prognosis::Stays);
-    let mut messages = found.sightings.iter().map(|at| input.sightings[*at].message);
-    if !messages.any(|it| matches!(it, Message::DuplicateAddress | Message::AddressHeld(_))) {
-        return explanation.cured_by([Task::Display.on(input)]);
+    let mut messages = observation.sightings.iter().map(|index| snapshot.sightings[*index].message);
+    if !messages
+        .any(|message| matches!(message, Message::DuplicateAddress | Message::AddressHeld(_)))
+    {
+        return explanation.cured_by([Task::Display.on(snapshot)]);
     }
 
-    // A holder that reports to PD has its data, so two processes advertise one address.
+    // If the store that holds the address reports to PD, it has its data: two processes advertise
+    // the same address.
     let (living, silent): (Vec<_>, Vec<_>) =
-        found.stores.iter().copied().partition(|store| facts.runs(*store) == Some(true));
+        observation.stores.iter().copied().partition(|store| facts.runs(*store) == Some(true));
     for store in &living {
-        let store = input.described(*store, lang);
+        let store = snapshot.described(*store, lang);
         explanation.causes.push(text!(lang, "cause-address-in-use", store));
     }
     if !living.is_empty() && silent.is_empty() {
-        return explanation.cured_by([Task::Display.on(input)]);
+        return explanation.cured_by([Task::Display.on(snapshot)]);
     }
     explanation = explanation
         .because([text!(lang, "cause-empty-directory")])
@@ -43,16 +47,17 @@ pub(super) fn refused(context: Context<'_>, found: &Observation) -> Explanation 
     steps.extend(silent.iter().copied().map(PlannedCommand::Delete));
     steps.extend(silent.iter().map(|store| Wait::Tombstone(*store).into()));
     if !silent.is_empty() {
-        steps.push(Task::Start(silent.clone()).on(input));
+        steps.push(Task::Start(silent.clone()).on(snapshot));
     }
     explanation.if_lost(silent, steps)
 }
 
-/// A store registers with PD when it starts. A log shows only that some store is refused, so the
-/// list of nodes has to name it. TiKV: `server/raft_server.rs:start`.
-pub(super) fn unregistered(context: Context<'_>, found: &Observation) -> Explanation {
+/// Advises restarting the running stores that PD has no record of, since a store registers when it
+/// starts. A log does not name the store; then the cure shows the list of nodes. TiKV:
+/// `server/raft_server.rs:start`.
+pub(super) fn unregistered(context: Context<'_>, observation: &Observation) -> Explanation {
     let is_running = |store: &StoreId| context.facts.runs(*store) == Some(true);
-    let running = Vec::from_iter(found.stores.iter().copied().filter(is_running));
+    let running = Vec::from_iter(observation.stores.iter().copied().filter(is_running));
     let task = if running.is_empty() { Task::Display } else { Task::Restart(running) };
-    Explanation::new(Prognosis::Stays).cured_by([task.on(context.input)])
+    Explanation::new(Prognosis::Stays).cured_by([task.on(context.snapshot)])
 }

@@ -1,4 +1,6 @@
-//! Cures for stores that are down or leaving, and for the connections between them.
+//! The causes and cures for stores that are down or leaving, and for the connections between them.
+//! Each `explain_` function handles one kind of *observation* of the health rules. A *shortfall* is
+//! a placement rule for which PD finds too few stores.
 
 use std::collections::BTreeSet;
 
@@ -16,29 +18,28 @@ use crate::before;
 use crate::cure::commands::{NewStore, PlannedCommand};
 use crate::cure::deploy::{Task, is_kubernetes};
 use crate::cure::waits::Wait;
+use crate::facts::regions_on;
 
-pub(super) fn network(found: &Observation) -> Explanation {
+pub(super) fn network(observation: &Observation) -> Explanation {
     Explanation::new(Prognosis::Stays)
-        .cured_by([PlannedCommand::CheckNetwork(found.stores.clone())])
+        .cured_by([PlannedCommand::CheckNetwork(observation.stores.clone())])
 }
 
-/// Starts the stores. If they are lost, PD replaces their replicas.
-pub(super) fn down(context: Context<'_>, found: &Observation) -> Explanation {
-    let Context { input, facts, plan, .. } = context;
-    let store = |id: &StoreId| facts.stores.get(id);
-    let startable =
-        found.stores.iter().copied().filter(|id| store(id).is_some_and(|it| !it.is_destroyed));
-    let startable: Vec<StoreId> = startable.collect();
-    let mut explanation = Explanation::new(if startable.is_empty() {
-        Prognosis::WithOthers
-    } else {
-        Prognosis::Stays
-    });
-    explanation.causes.extend(without_tiflash(context, found));
+/// The first cure starts the stores. The second, for stores that are lost for good, lets PD replace
+/// their replicas.
+pub(super) fn down(context: Context<'_>, observation: &Observation) -> Explanation {
+    let Context { snapshot, facts, plan, .. } = context;
+    let can_start = |id: &StoreId| facts.stores.get(id).is_some_and(|store| !store.is_destroyed);
+    let startable: Vec<StoreId> = observation.stores.iter().copied().filter(can_start).collect();
+    let prognosis = if startable.is_empty() { Prognosis::WithOthers } else { Prognosis::Stays };
+    let mut explanation = Explanation::new(prognosis);
+    explanation.causes.extend(without_tiflash(context, observation));
     if !startable.is_empty() {
-        explanation = explanation.cured_by(PlannedCommand::start(input, &startable));
+        explanation = explanation.cured_by(PlannedCommand::start(snapshot, &startable));
     }
-    // `store delete` helps no Region without a majority, and a guess must not remove a store.
+
+    // `store delete` does not help a Region without a majority, and incomplete files must not lead
+    // to removing a store.
     if plan.recovery.is_needed()
         || context.has(Code::NoMajority)
         || !facts.knows_stores
@@ -46,112 +47,136 @@ pub(super) fn down(context: Context<'_>, found: &Observation) -> Explanation {
     {
         return explanation;
     }
-    explanation.if_lost(found.stores.clone(), super::lost::cure(context, &found.stores))
+    explanation.if_lost(observation.stores.clone(), super::lost::cure(context, &observation.stores))
 }
 
-/// Adds the stores without which PD could not replace the replicas of lost ones: those that the
-/// placement rules ask for, and more if the remaining disks are too small.
+/// The steps that add the stores that PD needs to replace the replicas of the `lost` ones: those
+/// that the placement rules ask for, and more if the remaining disks are too small.
 pub(super) fn replacement(context: Context<'_>, lost: &[StoreId]) -> Vec<PlannedCommand> {
-    let Context { input, facts, .. } = context;
-    let is_there =
-        |it: &&RegionFacts<'_>| it.region.peers.iter().any(|it| lost.contains(&it.store));
-    let mut stores = Blockage::of(facts, facts.regions.iter().filter(is_there)).new_stores(facts);
-    for room in before::rooms(input, facts, lost) {
-        let is_like = |store: &&NewStore| store.engine == room.example.engine;
-        let planned = stores.iter().filter(is_like).count();
+    let Context { snapshot, facts, .. } = context;
+    let mut new_stores = Blockage::of(facts, regions_on(facts, lost)).new_stores(facts);
+
+    for group in before::rooms(snapshot, facts, lost) {
+        let engine = group.example.engine;
+        let planned = new_stores.iter().filter(|store| store.engine == engine).count();
+        // If replicas have to stay in their zone, the new stores need its label.
         let labels =
-            room.example.labels.iter().filter(|(key, _)| Some(*key) == room.label.as_ref());
+            group.example.labels.iter().filter(|(key, _)| Some(*key) == group.label.as_ref());
         let labels = labels.map(|(key, value)| (key.clone(), value.clone())).collect();
-        let new = NewStore { engine: room.example.engine, labels };
-        stores.extend(std::iter::repeat_n(new, room.stores_lacking().saturating_sub(planned)));
+        let missing = group.stores_lacking().saturating_sub(planned);
+        new_stores.extend(std::iter::repeat_n(NewStore { engine, labels }, missing));
     }
-    PlannedCommand::scale_out(input, stores)
+    PlannedCommand::scale_out(snapshot, new_stores)
 }
 
-/// Names the tables whose only TiFlash replicas are on the silent stores. AVAILABLE stays 1.
-fn without_tiflash(context: Context<'_>, found: &Observation) -> Option<String> {
-    let Context { input, facts, lang, .. } = context;
+/// A sentence that names the tables whose only TiFlash replicas are on the stores that are down.
+/// TiDB still shows them as AVAILABLE.
+fn without_tiflash(context: Context<'_>, observation: &Observation) -> Option<String> {
+    let Context { snapshot, facts, lang, .. } = context;
     let is_lost = |peer: &Peer| {
-        found.stores.contains(&peer.store) && facts.engine(peer.store) == Some(Engine::TiFlash)
+        observation.stores.contains(&peer.store)
+            && facts.engine(peer.store) == Some(Engine::TiFlash)
     };
-    let is_unserved = |it: &&RegionFacts<'_>| {
-        let mut peers = it.region.peers.iter();
+    let is_unserved = |region: &&RegionFacts<'_>| {
+        let mut peers = region.region.peers.iter();
         peers.clone().any(is_lost) && !peers.any(|peer| facts.serves_tiflash(*peer))
     };
     let tables =
-        facts.regions.iter().filter(is_unserved).flat_map(|it| facts.tiflash_tables_of(it));
+        facts.regions.iter().filter(is_unserved).flat_map(|region| facts.tiflash_tables_of(region));
     let tables = Vec::from_iter(BTreeSet::from_iter(tables.map(|table| table.id)));
-    let names = input.names_of(&tables, lang);
+    let names = snapshot.names_of(&tables, lang);
     (!names.is_empty()).then(|| text!(lang, "cause-no-tiflash", tables = list(lang, &names)))
 }
 
-/// Before a recovery, its own steps keep the store.
-pub(super) fn offline_at_risk(context: Context<'_>, found: &Observation) -> Explanation {
-    let stores = if context.facts.is_recovering() { &found.stores[..] } else { &[] };
+/// Explains Offline stores that PD may mark as Tombstone after a recovery. During the recovery, the
+/// cure cancels their scale-in. Before it, the recovery's own steps do that.
+pub(super) fn offline_at_risk(context: Context<'_>, observation: &Observation) -> Explanation {
+    let stores = if context.facts.is_recovering() { &observation.stores[..] } else { &[] };
     Explanation::new(Prognosis::WithOthers)
-        .cured_by(stores.iter().map(|store| PlannedCommand::cancel_delete(context.input, *store)))
+        .cured_by(
+            stores.iter().map(|store| PlannedCommand::cancel_delete(context.snapshot, *store)),
+        )
         .with_bug(&bugs::LIVE_TOMBSTONE)
 }
 
-/// Names the rule, label, disk or limit that keeps a store Offline.
-pub(super) fn offline(context: Context<'_>, found: &Observation) -> Explanation {
-    let Context { input, facts, lang, .. } = context;
+/// Explains a scale-in: names the rule, label, disk or limit that keeps the stores Offline.
+pub(super) fn offline(context: Context<'_>, observation: &Observation) -> Explanation {
+    let Context { facts, lang, .. } = context;
     if !facts.knows_stores || !facts.knows_regions {
         return Explanation::new(Prognosis::Unknown).cured_by(context.missing_answers());
     }
-    let is_there = |it: &&RegionFacts<'_>| {
-        it.region.peers.iter().any(|peer| found.stores.contains(&peer.store))
-    };
-    let regions = || facts.regions.iter().filter(is_there);
-    let unled = context.unled(regions());
+
+    // Causes that other findings cover: settings, and Regions without a leader.
+    let regions = || regions_on(facts, &observation.stores);
     let mut causes = Vec::from_iter(settings::holding_back(facts, lang));
-    causes.extend(
-        (!unled.is_empty()).then(|| text!(lang, "cause-unavailable", regions = list(lang, &unled))),
-    );
-    let is_theirs = |stores: &[StoreId]| stores.iter().any(|store| found.stores.contains(store));
-    let mut blockage = Blockage::of(facts, regions()).only(|it| is_theirs(&it.leaving));
-    blockage.kept.retain(|(_, store)| found.stores.contains(store));
-    if blockage.shortfalls.is_empty() {
-        causes.extend((!blockage.kept.is_empty()).then(|| text!(lang, "cause-kept")));
-        if !causes.is_empty() {
-            return Explanation::new(Prognosis::WithOthers).because(causes);
-        }
-        if context.has(Code::OperatorTimeout) {
-            return Explanation::new(Prognosis::Unknown)
-                .because([text!(lang, "cause-moves-time-out")]);
-        }
-        let waits = found.stores.iter().map(|store| Wait::Tombstone(*store).into());
-        let pace = text!(lang, "cause-store-limit");
-        return Explanation::new(replicas::prognosis(context)).because([pace]).cured_by(waits);
+    let leaderless = context.unled(regions());
+    if !leaderless.is_empty() {
+        causes.push(text!(lang, "cause-unavailable", regions = list(lang, &leaderless)));
     }
-    if let leftover @ [_, ..] = &leftover_rules(context, &blockage)[..] {
-        return Explanation::new(Prognosis::Stays)
-            .because([text!(lang, "cause-leftover-rule", tables = list(lang, leftover))])
-            .cured_by(leftover.iter().copied().map(PlannedCommand::DeleteTiflashRule));
+
+    // Ask PD's rule checker whether it finds a place for every replica.
+    let is_leaving = |store: &StoreId| observation.stores.contains(store);
+    let blockers =
+        Blockage::of(facts, regions()).only(|shortfall| shortfall.leaving.iter().any(is_leaving));
+    if !blockers.shortfalls.is_empty() {
+        return explain_blocked_scale_in(context, observation, &blockers, causes);
     }
-    let stuck = blockage.shortfalls.iter().flat_map(|shortfall| &shortfall.leaving);
-    let can_stay =
-        |id: &&StoreId| stuck.clone().any(|it| it == *id) && facts.runs(**id) == Some(true);
-    let keep =
-        found.stores.iter().filter(can_stay).map(|id| PlannedCommand::cancel_delete(input, *id));
-    // PD counts TiFlash stores when it decides whether enough TiKV stores are left.
-    let is_miscounted = facts.in_service(Engine::TiFlash).next().is_some()
-        && blockage
-            .shortfalls
-            .iter()
-            .any(|it| it.hindrance == Hindrance::TooFewStores && it.rule.is_default());
-    Explanation::new(Prognosis::Stays)
-        .because(blockage.causes(facts, lang))
-        .because(causes)
-        .cured_by(keep)
-        .cured_by(PlannedCommand::scale_out(input, blockage.new_stores(facts)))
-        .with_bug(if is_miscounted { bugs::DELETE_CHECK.if_in(input) } else { None })
+    if blockers.kept.iter().any(|(_, store)| is_leaving(store)) {
+        causes.push(text!(lang, "cause-kept"));
+    }
+    if !causes.is_empty() {
+        return Explanation::new(Prognosis::WithOthers).because(causes);
+    }
+    if context.has(Code::OperatorTimeout) {
+        return Explanation::new(Prognosis::Unknown).because([text!(lang, "cause-moves-time-out")]);
+    }
+
+    // Nothing is in the way, so the scale-in only takes time.
+    let waits = observation.stores.iter().map(|store| Wait::Tombstone(*store).into());
+    let pace = text!(lang, "cause-store-limit");
+    Explanation::new(replicas::prognosis(context)).because([pace]).cured_by(waits)
 }
 
-/// The tables whose TiFlash rules keep the store Offline, although `tiflash_replica` lists none.
-/// With any row in it, these might be the partitions of that table.
+/// Explains a scale-in for whose replicas PD finds no place. The cures delete a leftover TiFlash
+/// rule, or else cancel the scale-in or add stores.
+fn explain_blocked_scale_in(
+    context: Context<'_>,
+    observation: &Observation,
+    blockers: &Blockage,
+    other_causes: Vec<String>,
+) -> Explanation {
+    let Context { snapshot, facts, lang, .. } = context;
+    let leftover = leftover_rules(context, blockers);
+    if !leftover.is_empty() {
+        return Explanation::new(Prognosis::Stays)
+            .because([text!(lang, "cause-leftover-rule", tables = list(lang, &leftover))])
+            .cured_by(leftover.into_iter().map(PlannedCommand::DeleteTiflashRule));
+    }
+
+    // Only a store that still runs can stay in the cluster.
+    let is_stuck =
+        |id: &StoreId| blockers.shortfalls.iter().any(|shortfall| shortfall.leaving.contains(id));
+    let can_stay =
+        observation.stores.iter().filter(|id| is_stuck(id) && facts.runs(**id) == Some(true));
+    let cancel = can_stay.map(|id| PlannedCommand::cancel_delete(snapshot, *id));
+
+    // With pd#10350, PD counts TiFlash stores when it checks that enough TiKV stores are left.
+    let lacks_tikv_stores = blockers.shortfalls.iter().any(|shortfall| {
+        shortfall.hindrance == Hindrance::TooFewStores && shortfall.rule.is_default()
+    });
+    let is_miscounted = lacks_tikv_stores && facts.in_service(Engine::TiFlash).next().is_some();
+    Explanation::new(Prognosis::Stays)
+        .because(blockers.causes(facts, lang))
+        .because(other_causes)
+        .cured_by(cancel)
+        .cured_by(PlannedCommand::scale_out(snapshot, blockers.new_stores(facts)))
+        .with_bug(if is_miscounted { bugs::DELETE_CHECK.if_in(snapshot) } else { None })
+}
+
+/// The tables whose TiFlash placement rules block a scale-in although `tiflash_replica` is empty.
+/// If it had any row, the rules might belong to the partitions of that table.
 fn leftover_rules(context: Context<'_>, blockage: &Blockage) -> Vec<TableId> {
-    if !context.input.has_tiflash_replicas || !context.input.tiflash_progress.is_empty() {
+    if !context.snapshot.has_tiflash_replicas || !context.snapshot.tiflash_progress.is_empty() {
         return Vec::new();
     }
     let rules = blockage.shortfalls.iter().map(|shortfall| &shortfall.rule);
@@ -159,9 +184,10 @@ fn leftover_rules(context: Context<'_>, blockage: &Blockage) -> Vec<TableId> {
     Vec::from_iter(BTreeSet::from_iter(tables))
 }
 
-/// Only a restart clears the blacklist. TiKV: `raft_client.rs`, `tombstone_stores`.
+/// Advises restarting the TiKV stores: only that clears the blacklist of stores that they take for
+/// Tombstones. TiKV: `raft_client.rs`, `tombstone_stores`.
 pub(super) fn blacklisted(context: Context<'_>) -> Explanation {
-    // A rolling restart would wait for leaders that cannot move.
+    // Without healthy majorities, a rolling restart would wait for leaders that cannot move.
     let steps = if before::is_rolling_restart_safe(context.facts) {
         context.reload(&[Engine::TiKv])
     } else {
@@ -170,35 +196,39 @@ pub(super) fn blacklisted(context: Context<'_>) -> Explanation {
     Explanation::new(Prognosis::Stays).cured_by(steps).with_bug(&bugs::BLACKLIST)
 }
 
-/// Only a restart ends a lookup loop, and only if no Region has a member on its target any more.
-pub(super) fn lookups(context: Context<'_>, found: &Observation) -> Explanation {
-    let Context { input, facts, lang, .. } = context;
-    let messages = || found.sightings.iter().map(|at| input.sightings[*at].message);
+/// Explains stores that look up the address of a removed store without end. Only a restart ends
+/// that loop, and only once no Region has a peer on the removed store.
+pub(super) fn lookups(context: Context<'_>, observation: &Observation) -> Explanation {
+    let Context { snapshot, facts, lang, .. } = context;
+    let messages = || observation.sightings.iter().map(|index| snapshot.sightings[*index].message);
     if !facts.knows_stores || !facts.knows_regions {
         let explanation = Explanation::new(Prognosis::Unknown).cured_by(context.missing_answers());
         return explanation.with_bug(&bugs::DEAD_LEARNERS);
     }
-    // A log names the error. The simulation knows the lookups themselves.
+
+    // Find out whether PD has erased the store or has it as Tombstone: from the logged errors, or
+    // in a simulation from the lookups themselves.
     let is_looked_up = |record| {
-        facts.lookups.iter().any(|it| !it.is_blacklisted && facts.record(it.target) == record)
+        facts
+            .lookups
+            .iter()
+            .any(|lookup| !lookup.is_blacklisted && facts.record(lookup.target) == record)
     };
     let is_erased = is_looked_up(Record::Missing)
         || messages().any(|message| matches!(message, Message::StoreNotFound(_)));
     let is_tombstone = is_looked_up(Record::Status(StoreStatus::Tombstone))
         || messages().any(|message| !matches!(message, Message::ResolveFailed(_)));
     if !is_erased && !is_tombstone {
-        return Explanation::new(Prognosis::Unknown).cured_by([Task::Display.on(input)]);
+        return Explanation::new(Prognosis::Unknown).cured_by([Task::Display.on(snapshot)]);
     }
     let bug = if is_erased { &bugs::LOOKUP_LOOP } else { &bugs::TOMBSTONE_LOOP };
-    let is_there = |it: &&RegionFacts<'_>| {
-        it.region.peers.iter().any(|peer| found.stores.contains(&peer.store))
-    };
-    let members: Vec<RegionId> =
-        facts.regions.iter().filter(is_there).map(|it| it.region.id).collect();
+
+    let regions: Vec<RegionId> =
+        regions_on(facts, &observation.stores).map(|facts| facts.region.id).collect();
     let mut explanation = Explanation::new(Prognosis::Stays).with_bug(bug);
-    if !members.is_empty() {
-        explanation.causes.push(text!(lang, "cause-members-left", regions = list(lang, &members)));
-        // The cure of dead learners comes first, and frees PD to remove these members.
+    if !regions.is_empty() {
+        explanation.causes.push(text!(lang, "cause-members-left", regions = list(lang, &regions)));
+        // The cure of dead learners comes first, and frees PD to remove these peers.
         if !context.has(Code::DeadLearner) {
             return explanation;
         }
@@ -206,34 +236,36 @@ pub(super) fn lookups(context: Context<'_>, found: &Observation) -> Explanation 
     if !before::is_rolling_restart_safe(facts) || context.has(Code::StoreSlow) {
         return explanation.because([text!(lang, "cause-restart-unsafe")]);
     }
-    // A log does not say whose it is, and TiFlash's proxy has the same resolver.
+    // Restart both engines: a log does not name its store, and TiFlash's proxy has the same
+    // resolver.
     explanation.cured_by(context.reload(&[Engine::TiKv, Engine::TiFlash]))
 }
 
 impl<'a> Context<'a> {
-    /// The stores that run. TiUP's topology may still have removed ones: with `-R tikv`, `restart`
-    /// would start them with their old data.
+    /// The running stores of an engine. Commands name them one by one, because TiUP's topology may
+    /// still have removed stores, which `restart -R tikv` would start with their old data.
     pub(super) fn living(self, engine: Engine) -> Vec<StoreId> {
-        let stores = self.facts.stores.values().filter(|it| it.meta.engine == engine);
-        stores.filter(|it| it.runs() == Some(true)).map(|it| it.meta.id).collect()
+        let stores = self.facts.stores.values().filter(|store| store.meta.engine == engine);
+        stores.filter(|store| store.runs() == Some(true)).map(|store| store.meta.id).collect()
     }
 
-    /// A task for the stores that run, if any does.
+    /// The step that applies a `task` to the running stores of an engine; `None` if none runs.
     pub(super) fn on_living(
         self,
         engine: Engine,
         task: impl FnOnce(Vec<StoreId>) -> Task,
     ) -> Option<PlannedCommand> {
         let stores = self.living(engine);
-        if stores.is_empty() { None } else { Some(task(stores).on(self.input)) }
+        if stores.is_empty() { None } else { Some(task(stores).on(self.snapshot)) }
     }
 
-    /// Restarts the running stores one by one. `reload` first refreshes the configuration on every
-    /// machine of the topology, whatever `-N` says. TiUP: `manager/reload.go`.
+    /// The steps that restart the running stores one by one. The topology is checked first, because
+    /// `reload` refreshes the configuration on every machine, whatever `-N` says. TiUP:
+    /// `manager/reload.go`.
     fn reload(self, engines: &[Engine]) -> Vec<PlannedCommand> {
         let mut steps = Vec::new();
-        if !is_kubernetes(self.input) {
-            steps.push(Task::CheckTopology.on(self.input));
+        if !is_kubernetes(self.snapshot) {
+            steps.push(Task::CheckTopology.on(self.snapshot));
         }
         for &engine in engines {
             steps.extend(self.on_living(engine, |stores| Task::Reload(engine, stores)));
@@ -250,18 +282,19 @@ impl<'a> Context<'a> {
         regions.filter(|region| !is_led(region)).map(|facts| facts.region.id).collect()
     }
 
-    /// Saves the lists without which nothing can be said of the cluster.
+    /// The steps that save PD's lists of stores and Regions, where the files lack them.
     pub(super) fn missing_answers(self) -> Vec<PlannedCommand> {
         // Such a PD has neither list.
         if self.has(Code::PdNotBootstrapped) {
             return Vec::new();
         }
-        let stores = (!self.facts.knows_stores).then_some("pd-ctl store > store.json");
-        let regions = (!self.facts.knows_regions).then_some("pd-ctl region > region.json");
-        stores
-            .into_iter()
-            .chain(regions)
-            .map(|line| PlannedCommand::Save(line.to_owned()))
-            .collect()
+        let mut steps = Vec::new();
+        if !self.facts.knows_stores {
+            steps.push(PlannedCommand::Save("pd-ctl store > store.json".to_owned()));
+        }
+        if !self.facts.knows_regions {
+            steps.push(PlannedCommand::Save("pd-ctl region > region.json".to_owned()));
+        }
+        steps
     }
 }

@@ -1,5 +1,8 @@
-//! Which failed stores to bring back first: the smallest sets whose return gives every Region its
-//! majority again, and what each store alone would do.
+//! Finds which failed stores to bring back: the smallest sets whose return gives every Region its
+//! majority again, and how much each store would help alone.
+//!
+//! Each Region without a majority makes a *demand*: so many of these stores must return. The
+//! smallest sets that meet all demands are found by a branch-and-bound search over bit sets.
 
 use std::collections::BTreeMap;
 
@@ -8,18 +11,20 @@ use sim::sorted::Order;
 
 use sim::health::quorum::Shortage;
 
+/// How many of the smallest sets are listed.
 const SETS: usize = 10;
 /// How many demands are looked at before the search gives up: some seconds' work. With thirty
 /// failed stores it takes less than a hundredth of this if Regions have three voters, and a third
 /// if seven.
 const EFFORT: usize = 100_000_000;
 
-/// What the return of failed stores would do for the Regions without a majority.
+/// How the return of failed stores would help the Regions without a majority.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct BringBack {
     /// Every smallest set of stores whose return gives each Region its majority again: the first
     /// ten, sorted.
     pub sets: Vec<Vec<StoreId>>,
+    /// Why `sets` is empty although Regions lack their majority.
     pub without_set: Option<WithoutSet>,
     /// Each store that can come back, and how many Regions would have a majority again if it alone
     /// did.
@@ -41,15 +46,18 @@ pub enum WithoutSet {
 pub type Patterns = BTreeMap<Vec<Shortage>, usize>;
 
 impl BringBack {
-    /// Works it out for Regions with these shortages. `returnable` are the failed stores that can
-    /// come back, ascending.
+    /// Searches for Regions with these shortages. `returnable` are the failed stores that can come
+    /// back, ascending.
     pub fn of(patterns: &Patterns, returnable: &[StoreId]) -> BringBack {
+        // A store helps a Region alone if the Region lacks one voter, and has one on that store.
         let regained = |store: StoreId| {
-            let helps = |lack: &Shortage| lack.missing == 1 && lack.dead.contains(&store);
-            let regained = patterns.iter().filter(|(lacks, _)| lacks.iter().all(helps));
+            let helps =
+                |shortage: &Shortage| shortage.missing == 1 && shortage.dead.contains(&store);
+            let regained = patterns.iter().filter(|(shortages, _)| shortages.iter().all(helps));
             regained.map(|(_, regions)| regions).sum()
         };
         let alone = returnable.iter().map(|store| (*store, regained(*store))).collect();
+
         let (sets, without_set) = match smallest_sets(patterns, returnable) {
             Ok(sets) => (sets, None),
             Err(reason) => (Vec::new(), Some(reason)),
@@ -58,6 +66,7 @@ impl BringBack {
     }
 }
 
+/// The smallest sets of `returnable` stores that end all shortages, or why there are none.
 fn smallest_sets(
     patterns: &Patterns,
     returnable: &[StoreId],
@@ -65,41 +74,50 @@ fn smallest_sets(
     if patterns.is_empty() {
         return Ok(Vec::new());
     }
-    let mut beyond = 0;
+
+    // No search can help a Region that lacks more voters than can return.
+    let mut hopeless_regions = 0;
     let mut demands = Vec::new();
-    for (lacks, regions) in patterns {
+    for (shortages, regions) in patterns {
         let can_return = |store: &&StoreId| returnable.binary_search(store).is_ok();
-        let has_enough =
-            |lack: &Shortage| lack.missing <= lack.dead.iter().filter(can_return).count();
-        if !lacks.iter().all(has_enough) {
-            beyond += regions;
+        let has_enough = |shortage: &Shortage| {
+            shortage.missing <= shortage.dead.iter().filter(can_return).count()
+        };
+        if !shortages.iter().all(has_enough) {
+            hopeless_regions += regions;
         }
-        demands.extend(lacks);
+        demands.extend(shortages);
     }
-    if 0 < beyond {
-        return Err(WithoutSet::Beyond { regions: beyond });
+    if 0 < hopeless_regions {
+        return Err(WithoutSet::Beyond { regions: hopeless_regions });
     }
+
     // Only stores that some Region lacks can be part of a smallest set.
-    let lacked = |store: &&StoreId| demands.iter().any(|lack| lack.dead.contains(store));
+    let lacked = |store: &&StoreId| demands.iter().any(|shortage| shortage.dead.contains(store));
     let stores: Vec<StoreId> = returnable.iter().filter(lacked).copied().collect();
     if StoreSet::BITS as usize <= stores.len() {
         return Err(WithoutSet::TooMany);
     }
-    let bit = |store: &StoreId| stores.binary_search(store).map_or(0, |at| 1 << at);
-    let set = |dead: &[StoreId]| dead.iter().map(bit).fold(0, |set, bit| set | bit);
-    let demands = demands.iter().map(|lack| Demand::new(set(&lack.dead), lack.missing as u32));
-    let found = Search { effort_left: EFFORT }.smallest_sets(&distinct(demands));
-    let ids = |set: &StoreSet| {
-        let stores = stores.iter().enumerate().filter(|(at, _)| set >> at & 1 == 1);
+
+    // Search with bit sets, in which bit `n` stands for `stores[n]`.
+    let bit = |store: &StoreId| stores.binary_search(store).map_or(0, |index| 1 << index);
+    let to_bits = |dead: &[StoreId]| dead.iter().map(bit).fold(0, |set, bit| set | bit);
+    let demands = demands
+        .iter()
+        .map(|shortage| Demand::new(to_bits(&shortage.dead), shortage.missing as u32));
+    let sets = Search { effort_left: EFFORT }.smallest_sets(&distinct(demands));
+
+    let to_ids = |set: &StoreSet| {
+        let stores = stores.iter().enumerate().filter(|(index, _)| set >> index & 1 == 1);
         stores.map(|(_, store)| *store).collect()
     };
-    Ok(found.ok_or(WithoutSet::TooMany)?.iter().map(ids).collect())
+    Ok(sets.ok_or(WithoutSet::TooMany)?.iter().map(to_ids).collect())
 }
 
 /// A set of stores: bit `n` stands for the `n`th one.
 type StoreSet = u64;
 
-/// Of the stores in a set, so many have to come back.
+/// At least `count` of the `stores` have to come back.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Demand {
     of: StoreSet,
@@ -107,12 +125,12 @@ struct Demand {
 }
 
 impl Demand {
-    fn new(of: StoreSet, count: u32) -> Demand {
-        Demand { of, count }
+    fn new(stores: StoreSet, count: u32) -> Demand {
+        Demand { of: stores, count }
     }
 
-    /// What is left of it once it is settled of some stores that they come back, and of others that
-    /// they stay away. `None` if it is met.
+    /// The rest of the demand once the stores `back` are chosen to return, and the stores `away`
+    /// not to. `None` if it is met.
     fn after(self, back: StoreSet, away: StoreSet) -> Option<Demand> {
         let count = self.count.checked_sub((self.of & back).count_ones())?;
         (0 < count).then_some(Demand { of: self.of & !back & !away, count })
@@ -126,80 +144,87 @@ fn distinct(demands: impl Iterator<Item = Demand>) -> Vec<Demand> {
     demands
 }
 
-/// The search for the smallest sets that meet every demand. It answers `None` when it gives up.
+/// The search for the smallest sets that meet every demand. Its methods return `None` when the
+/// effort is used up.
 struct Search {
     effort_left: usize,
 }
 
 impl Search {
-    /// The first ones, in the order of their stores.
+    /// Finds the smallest size that is enough, and lists the first sets of that size.
     fn smallest_sets(&mut self, demands: &[Demand]) -> Option<Vec<StoreSet>> {
         let mut size = 0;
         while !self.can_meet(demands, size)? {
             size += 1;
         }
-        let mut found = Vec::new();
-        self.list(demands, 0, 0, size, &mut found)?;
-        Some(found)
+        let mut sets = Vec::new();
+        self.list(demands, 0, 0, size, &mut sets)?;
+        Some(sets)
     }
 
-    /// Adds the sets that complete `back` by `more` stores from the `next`th one on. Those with a
-    /// store come before those without it, which is the order of their ids.
+    /// Adds to `sets` each way to meet the demands by extending `chosen` with `more` stores, from
+    /// the store with the index `next` on.
     fn list(
         &mut self,
         demands: &[Demand],
-        back: StoreSet,
+        chosen: StoreSet,
         next: u32,
         more: u32,
-        found: &mut Vec<StoreSet>,
+        sets: &mut Vec<StoreSet>,
     ) -> Option<()> {
-        if SETS <= found.len() || !self.can_meet(demands, more)? {
+        if SETS <= sets.len() || !self.can_meet(demands, more)? {
             return Some(());
         }
         if demands.is_empty() {
-            found.push(back);
+            sets.push(chosen);
             return Some(());
         }
+
+        // Try with the next store, then without it, so that the sets come out sorted.
         let store = 1 << next;
         if 0 < more {
             let rest = distinct(demands.iter().filter_map(|demand| demand.after(store, 0)));
-            self.list(&rest, back | store, next + 1, more - 1, found)?;
+            self.list(&rest, chosen | store, next + 1, more - 1, sets)?;
         }
         let rest = distinct(demands.iter().filter_map(|demand| demand.after(0, store)));
-        self.list(&rest, back, next + 1, more, found)
+        self.list(&rest, chosen, next + 1, more, sets)
     }
 
-    /// Whether the return of at most `most` stores can meet the demands.
-    fn can_meet(&mut self, demands: &[Demand], most: u32) -> Option<bool> {
+    /// Whether the return of at most `budget` stores can meet the demands.
+    fn can_meet(&mut self, demands: &[Demand], budget: u32) -> Option<bool> {
         self.effort_left = self.effort_left.checked_sub(1 + demands.len())?;
         if demands.is_empty() {
             return Some(true);
         }
-        // Where no store may stay away, all have to come back.
+
+        // A demand that needs all of its stores forces them to return.
         let is_tight = |demand: &&Demand| demand.of.count_ones() <= demand.count;
         let forced = demands.iter().filter(is_tight).fold(0, |set, demand| set | demand.of);
         if demands.iter().any(|demand| demand.of.count_ones() < demand.count)
-            || most < at_least(demands).max(forced.count_ones())
+            || at_least(demands).max(forced.count_ones()) > budget
         {
             return Some(false);
         }
         if forced != 0 {
             let rest = distinct(demands.iter().filter_map(|demand| demand.after(forced, 0)));
-            return self.can_meet(&rest, most - forced.count_ones());
+            return self.can_meet(&rest, budget - forced.count_ones());
         }
+
+        // Otherwise branch: the most demanded store either returns or stays away.
         let store = most_wanted(demands);
-        let back = distinct(demands.iter().filter_map(|demand| demand.after(store, 0)));
-        if self.can_meet(&back, most - 1)? {
+        let if_back = distinct(demands.iter().filter_map(|demand| demand.after(store, 0)));
+        if self.can_meet(&if_back, budget - 1)? {
             return Some(true);
         }
-        let away = distinct(demands.iter().filter_map(|demand| demand.after(0, store)));
-        self.can_meet(&away, most)
+        let if_away = distinct(demands.iter().filter_map(|demand| demand.after(0, store)));
+        self.can_meet(&if_away, budget)
     }
 }
 
-/// How many stores have to come back at least: those of demands that have no store in common.
+/// A lower bound on how many stores have to return: the sum over demands that share no store.
 fn at_least(demands: &[Demand]) -> u32 {
-    let (mut taken, mut count) = (0, 0);
+    let mut taken = 0;
+    let mut count = 0;
     for demand in demands {
         if demand.of & taken == 0 {
             taken |= demand.of;
@@ -209,16 +234,18 @@ fn at_least(demands: &[Demand]) -> u32 {
     count
 }
 
-/// The store in the most demands.
+/// The store that occurs in the most demands, as a set of one. The lowest index wins a tie.
 fn most_wanted(demands: &[Demand]) -> StoreSet {
     let mut demanded = [0; StoreSet::BITS as usize];
     for demand in demands {
+        // Visit each set bit, lowest first.
         let mut rest = demand.of;
         while rest != 0 {
             demanded[rest.trailing_zeros() as usize] += 1;
             rest &= rest - 1;
         }
     }
-    let most = (0..StoreSet::BITS).max_by_key(|at| (demanded[*at as usize], u32::MAX - at));
-    1 << most.unwrap_or_default()
+    let winner =
+        (0..StoreSet::BITS).max_by_key(|index| (demanded[*index as usize], u32::MAX - index));
+    1 << winner.unwrap_or_default()
 }

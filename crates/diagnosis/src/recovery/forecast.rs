@@ -1,4 +1,6 @@
-//! What the rehearsal of a recovery says of the whole cluster and of each table, on one release.
+//! The *forecast* of an unsafe recovery on one release: the simulated outcomes of its Regions,
+//! summed up for the whole cluster and for each table. The Raft logs are mostly unknown, so a harm
+//! happens never, sometimes or always over all orders that the logs can be in.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,7 +17,7 @@ use crate::recovery::tables::TableIds;
 use crate::releases::LATEST;
 use cluster_files::Snapshot;
 
-/// What comes of the recovery that a plan is about, on one release.
+/// The predicted result of a plan's recovery on one release.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Forecast {
     pub release: Release,
@@ -25,26 +27,27 @@ pub struct Forecast {
     pub takes_s: u64,
     /// How many Regions lose acknowledged writes.
     pub regions: LossCounts,
-    /// Regions with members of a kind that cannot be simulated, in the order of their keys.
+    /// The Regions whose combination of peers could not be simulated, in key order.
     pub unusual: Vec<RegionId>,
     pub tables: BTreeMap<TableId, TableForecast>,
-    /// The TiFlash stores whose logs decide what brings the TiFlash replicas back: it takes more
-    /// where one of them is ahead of all running TiKV stores.
+    /// The TiFlash stores whose logs decide which repair the TiFlash replicas need: it takes more
+    /// if
+    /// one of them is ahead of all running TiKV stores.
     pub tiflash_decides: BTreeSet<StoreId>,
 }
 
-/// Why a recovery may fail, which the files do not decide.
+/// The risk that a recovery fails, depending on Raft logs that the files do not show.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Risk {
     /// The name of the release that was simulated.
     release: String,
     /// The TiFlash stores whose logs decide it; none if other logs do.
     stores: Vec<StoreId>,
-    /// The release on which those do not.
+    /// The release to upgrade to, on which those logs do not matter.
     fixed: Release,
 }
 
-/// How often something happens, over all that the logs can be. Of several Regions the highest
+/// How often something happens over all orders of the logs. For several Regions, the highest
 /// counts.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Frequency {
@@ -61,68 +64,77 @@ pub struct LossCounts {
     pub never: usize,
     pub sometimes: usize,
     pub always: usize,
-    /// Those that were not simulated: nobody knows.
+    /// The Regions that were not simulated.
     pub unknown: usize,
 }
 
+/// The worst outcomes among the Regions of one table.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct TableForecast {
     pub writes_lost: Frequency,
     /// Whether some of its keys have no leader afterwards.
     pub unavailable: Frequency,
-    /// What brings its TiFlash replicas back.
+    /// The repair that its TiFlash replicas need, if it has any.
     pub tiflash: Option<TiflashRepair>,
     /// Whether some of its Regions were not simulated.
     pub is_partial: bool,
 }
 
 impl Forecast {
-    /// Simulates the recovery that the plan's commands begin. `None` where there is none, or PD
-    /// refuses it, or the living stores are not known, or a witness may lead: the simulation has
-    /// none.
+    /// Simulates the plan's recovery. `None` if none is needed, PD refuses it, the live stores are
+    /// not
+    /// known, or a witness may become leader, which the simulation does not model.
     pub fn of(snapshot: &Snapshot, plan: &Plan, release: Release) -> Option<Forecast> {
         let has_witness = !plan.only_witnesses.is_empty() || !plan.with_witness.is_empty();
-        let is_unfounded = || plan.recovery.obstacles.iter().any(Obstacle::is_doubt);
-        if plan.regions.lost() == 0 || has_witness || is_unfounded() {
+        let are_stores_in_doubt = || plan.recovery.obstacles.iter().any(Obstacle::is_doubt);
+        if plan.regions.lost() == 0 || has_witness || are_stores_in_doubt() {
             return None;
         }
         let has_record = |store: &StoreId| snapshot.stores.contains_key(store);
         let named = plan.recovery.named.iter().copied().filter(has_record).collect();
-        let rehearsal = rehearsal::rehearse(snapshot, &named, release)?;
-        let (mut regions, mut unusual) = (LossCounts::default(), Vec::new());
+        let simulation = rehearsal::rehearse(snapshot, &named, release)?;
+
+        let mut regions = LossCounts::default();
+        let mut unusual = Vec::new();
         let mut tiflash_decides = BTreeSet::new();
         let mut tables: BTreeMap<TableId, TableForecast> = BTreeMap::new();
-        let ids = TableIds::of(snapshot);
+        let table_ids = TableIds::of(snapshot);
         let with_ranges = snapshot.with_ranges().len();
-        for (at, region) in snapshot.regions.iter().enumerate() {
-            let is_in_doubt = [&plan.majority_in_doubt, &plan.data_in_doubt]
-                .iter()
-                .any(|regions| regions.binary_search(&region.id).is_ok());
-            let outlook = rehearsal.outlook(snapshot, region).filter(|_| !is_in_doubt);
-            if outlook.is_none() && !is_in_doubt && rehearsal.fails != Chance::Always {
+        for (index, region) in snapshot.regions.iter().enumerate() {
+            // The simulation assumes that peers on live stores work, so it cannot speak for Regions
+            // where they may not.
+            let is_in_doubt = plan.majority_in_doubt.binary_search(&region.id).is_ok()
+                || plan.data_in_doubt.binary_search(&region.id).is_ok();
+            let forecast = if is_in_doubt { None } else { simulation.outlook(snapshot, region) };
+            if forecast.is_none() && !is_in_doubt && simulation.fails != Chance::Always {
                 unusual.push(region.id);
             }
-            regions.count(outlook.as_ref());
-            if let Some(Chance::Sometimes(Condition::TiflashAhead(stores))) =
-                outlook.as_ref().map(|outlook| &outlook.tiflash_stuck)
+            regions.count(forecast.as_ref());
+            if let Some(forecast) = &forecast
+                && let Chance::Sometimes(Condition::TiflashAhead(stores)) = &forecast.tiflash_stuck
             {
                 tiflash_decides.extend(stores);
+            }
+
+            // Only Regions with a known key range, which come first, belong to tables.
+            if index >= with_ranges {
+                continue;
             }
             let has_tiflash = region.peers.iter().any(|peer| {
                 let store = snapshot.stores.get(&peer.store);
                 store.is_some_and(|store| store.meta.engine == Engine::TiFlash)
             });
-            let of_region = if at < with_ranges { ids.of_region(region) } else { &[] };
-            for table in of_region {
-                tables.entry(*table).or_default().add(outlook.as_ref(), has_tiflash);
+            for table in table_ids.of_region(region) {
+                tables.entry(*table).or_default().add(forecast.as_ref(), has_tiflash);
             }
         }
+
         for (id, table) in &mut tables {
             if table.tiflash.is_some() && has_own_rules(snapshot, *id) {
                 table.tiflash = Some(TiflashRepair::NotSimulated);
             }
         }
-        let Rehearsal { fails, takes_s, .. } = rehearsal;
+        let Rehearsal { fails, takes_s, .. } = simulation;
         Some(Forecast { release, fails, takes_s, regions, unusual, tables, tiflash_decides })
     }
 }
@@ -139,7 +151,7 @@ impl Risk {
 }
 
 impl Forecast {
-    /// `None` if the recovery ends the same way whatever the logs are.
+    /// The risk of failure; `None` if the recovery ends the same way whatever the logs are.
     pub(crate) fn risk(&self, snapshot: &Snapshot) -> Option<Risk> {
         let Chance::Sometimes(condition) = &self.fails else { return None };
         let stores = if let Condition::TiflashAhead(stores) = condition {
@@ -154,33 +166,35 @@ impl Forecast {
         Some(Risk { release: snapshot.name_of(self.release).to_owned(), stores, fixed })
     }
 
-    /// Whether a table has TiFlash replicas of which there is something to say.
+    /// Whether the forecast covers any table with TiFlash replicas.
     pub fn has_tiflash(&self) -> bool {
         self.tables.values().any(|table| table.tiflash.is_some())
     }
 }
 
 impl LossCounts {
-    fn count(&mut self, outlook: Option<&Outlook>) {
-        *match outlook.map(Frequency::of_loss) {
-            Some(Frequency::Never) => &mut self.never,
-            Some(Frequency::Sometimes) => &mut self.sometimes,
-            Some(Frequency::Always) => &mut self.always,
-            None => &mut self.unknown,
-        } += 1;
+    /// Counts one Region; without a forecast, as unknown.
+    fn count(&mut self, forecast: Option<&Outlook>) {
+        match forecast.map(Frequency::of_loss) {
+            Some(Frequency::Never) => self.never += 1,
+            Some(Frequency::Sometimes) => self.sometimes += 1,
+            Some(Frequency::Always) => self.always += 1,
+            None => self.unknown += 1,
+        }
     }
 }
 
 impl TableForecast {
-    fn add(&mut self, outlook: Option<&Outlook>, has_tiflash: bool) {
-        let Some(outlook) = outlook else {
+    /// Takes in one of the table's Regions, whose `forecast` is `None` if it was not simulated.
+    fn add(&mut self, forecast: Option<&Outlook>, has_tiflash: bool) {
+        let Some(forecast) = forecast else {
             self.is_partial = true;
             return;
         };
-        self.writes_lost = self.writes_lost.max(Frequency::of_loss(outlook));
-        self.unavailable = self.unavailable.max(Frequency::of(&outlook.unavailable));
+        self.writes_lost = self.writes_lost.max(Frequency::of_loss(forecast));
+        self.unavailable = self.unavailable.max(Frequency::of(&forecast.unavailable));
         if has_tiflash {
-            self.tiflash = self.tiflash.max(Some(outlook.tiflash_repair));
+            self.tiflash = self.tiflash.max(Some(forecast.tiflash_repair));
         }
     }
 }
@@ -204,23 +218,25 @@ impl Frequency {
         }
     }
 
-    /// How often a Region loses acknowledged writes, be it all of them.
-    fn of_loss(outlook: &Outlook) -> Frequency {
-        Frequency::of(&outlook.writes_lost).max(Frequency::of(&outlook.emptied))
+    /// How often a Region loses acknowledged writes, whether only the last ones or all.
+    fn of_loss(forecast: &Outlook) -> Frequency {
+        Frequency::of(&forecast.writes_lost).max(Frequency::of(&forecast.emptied))
     }
 }
 
-/// Whether a table has placement rules besides PD's default and those of TiFlash, such as those
-/// of a placement policy. PD removes a member too many only when all rules are satisfied, so
-/// they decide whether TiFlash replicas come back. PD: `fixOrphanPeers`.
+/// Whether a table has placement rules besides PD's default and those of TiFlash, such as those of
+/// a placement policy. PD removes a surplus peer only when all rules are satisfied, so they decide
+/// whether TiFlash replicas come back. PD: `fixOrphanPeers`.
 fn has_own_rules(snapshot: &Snapshot, table: TableId) -> bool {
-    let (start, end) = (snapshot.table_prefix(table), snapshot.table_prefix(TableId(table.0 + 1)));
+    let start = snapshot.table_prefix(table);
+    let end = snapshot.table_prefix(TableId(table.0 + 1));
     let is_usual = |rule: &Rule| {
         let is_default = rule.name() == ("pd", "default")
             && rule.constraints.is_empty()
             && rule.isolation_level.is_empty();
         is_default || rule.group.id == "tiflash"
     };
-    let has_part = |rule: &Rule| rule.start < end && (rule.end.is_empty() || start < rule.end);
-    snapshot.rules.iter().any(|rule| !is_usual(rule) && has_part(rule))
+    let overlaps_table =
+        |rule: &Rule| rule.start < end && (rule.end.is_empty() || start < rule.end);
+    snapshot.rules.iter().any(|rule| !is_usual(rule) && overlaps_table(rule))
 }

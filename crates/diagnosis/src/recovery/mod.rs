@@ -1,4 +1,11 @@
-//! Unsafe recovery: whether it is needed, what avoids it, what it would cost, and its steps.
+//! Unsafe recovery (`pd-ctl unsafe remove-failed-stores`): whether it is needed, how to avoid it,
+//! what it would cost, and its steps.
+//!
+//! Start at [`plan::FailurePlan`], which works out from the Regions' peers what some failed stores
+//! cost.
+//! [`bring_back`] finds the stores whose return makes a recovery unnecessary.
+//! [`forecast::Forecast`] adds the results of simulating the recovery, `steps` turns both into
+//! commands, and [`progress::RecoveryProgress`] reads how far a real recovery has come.
 
 pub mod plan;
 pub mod bring_back;

@@ -1,10 +1,13 @@
-//! The plan: how the Regions stand while stores are dead, and what a recovery would do to them.
+//! The *plan* for some failed stores: which Regions lose their majority, which stores to bring
+//! back, and what an unsafe recovery would do to the Regions and tables otherwise. It follows from
+//! the Regions' peers alone, without a simulation.
 
 use std::collections::BTreeSet;
 
+use sim::health::Facts;
 use sim::health::quorum::{self, Standing};
 use sim::health::recovery::{Obstacle, Recovery, RecoveryAction};
-use sim::region::{Peer, PeerRole};
+use sim::region::{Peer, PeerRole, Region};
 use sim::sorted::Order;
 use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
@@ -15,13 +18,15 @@ use crate::recovery::tolerance::{self, Level};
 use crate::recovery::warning::Warning;
 use cluster_files::{Problem, Snapshot};
 
-/// What follows from the members of the Regions alone, while some stores have failed.
+/// The consequences of some failed stores, and of an unsafe recovery that gives them up.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Plan {
     /// The recovery that gives up the failed stores.
     pub recovery: Recovery,
-    /// How many TiKV and TiFlash stores are in service after it.
-    left: [u64; 2],
+    /// How many TiKV stores are in service after it.
+    tikv_left: u64,
+    /// The same for TiFlash.
+    tiflash_left: u64,
     /// The failed stores, ascending.
     pub failed: Vec<StoreId>,
     /// Whether the operator has named the failed stores.
@@ -31,10 +36,11 @@ pub struct Plan {
     pub assumed_to_return: Vec<StoreId>,
     /// Tombstones and unlisted stores on which Regions have members. Ascending.
     pub gone: Vec<StoreId>,
-    /// Unlisted stores that [`Plan::bring_back`] counts on, because the listed ones are not enough.
+    /// Unlisted stores that [`FailurePlan::bring_back`] counts on, because the listed ones are not
+    /// enough.
     /// PD lets a store without a record register again. Ascending. PD: `checkStore`.
     pub may_return: Vec<StoreId>,
-    /// How many Regions stand how.
+    /// How many Regions are in each state.
     pub regions: RegionCounts,
     /// The Regions in [`Standing::MajorityLost`], ascending.
     pub majority_lost: Vec<RegionId>,
@@ -42,7 +48,7 @@ pub struct Plan {
     pub all_voters_lost: Vec<RegionId>,
     /// The Regions of both lists that a recovery replaces by empty ones, ascending.
     pub emptied: Vec<RegionId>,
-    /// Whether what TiDB knows of its tables is lost with them: the keys that begin with `m`. TiDB:
+    /// Whether TiDB's table definitions are lost with them: the keys that begin with `m`. TiDB:
     /// `pkg/meta/meta.go`, `mMetaPrefix`.
     pub loses_metadata: bool,
     /// The Regions of which only witnesses are alive, ascending: no living store has their data.
@@ -69,11 +75,11 @@ pub struct Plan {
     pub bring_back: BringBack,
     /// Every table that has a Region, by its id.
     pub tables: Vec<TableLoss>,
-    /// What is lost outside tables.
+    /// The losses outside tables.
     pub outside_tables: OutsideLoss,
 }
 
-/// How many Regions stand how. Together they are all Regions.
+/// How many Regions are in each state. The counts add up to all Regions.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct RegionCounts {
     pub untouched: usize,
@@ -82,13 +88,13 @@ pub struct RegionCounts {
     pub all_voters_lost: usize,
 }
 
-/// What the plan comes to.
+/// Whether any Region has lost its majority.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Majorities {
     NoMajorityLost,
     MajorityLost,
-    /// Stores, Regions or leaders are missing, or dead stores were not named, so nobody can say
-    /// that no Region has.
+    /// Stores, Regions or leaders are missing from the files, or dead stores were not named, so a
+    /// loss cannot be ruled out.
     NotEnoughData,
 }
 
@@ -101,11 +107,15 @@ pub const PARTITION_NAMES: &str = "SELECT TABLE_SCHEMA, TABLE_NAME, PARTITION_NA
     TIDB_PARTITION_ID FROM information_schema.partitions";
 
 impl Plan {
-    /// The one command whose output would help most, if any would.
+    /// The command whose output would improve the plan most, if any would.
     pub fn next_command(&self, snapshot: &Snapshot) -> Option<String> {
-        let asked = snapshot.problems.iter().find_map(Problem::command);
-        let asked = asked.or_else(|| self.lacks_names(snapshot).then_some(TABLE_NAMES));
-        asked.map(str::to_owned).or_else(|| self.log_command(snapshot))
+        if let Some(command) = snapshot.problems.iter().find_map(Problem::command) {
+            return Some(command.to_owned());
+        }
+        if self.lacks_names(snapshot) {
+            return Some(TABLE_NAMES.to_owned());
+        }
+        self.log_command(snapshot)
     }
 
     /// The command that collects the stores' logs. A plan in which no Region is lost needs none.
@@ -116,130 +126,188 @@ impl Plan {
         crate::cure::shell::log_command(snapshot)
     }
 
-    /// Whether the names of tables would help: of those that lose something, if any Region does.
+    /// Whether table names are missing and would help. If Regions are lost, only the names of
+    /// affected tables would.
     pub fn lacks_names(&self, snapshot: &Snapshot) -> bool {
-        let is_meant = |table: &TableLoss| 0 < table.hit || self.regions.lost() == 0;
-        snapshot.table_names.is_empty() && self.tables.iter().any(is_meant)
+        let needs_name = |table: &TableLoss| 0 < table.hit || self.regions.lost() == 0;
+        snapshot.table_names.is_empty() && self.tables.iter().any(needs_name)
     }
 
-    /// The plan for a cluster in which exactly the stores `failed` have failed. Without them they
-    /// are those that PD does not hear from.
+    /// The plan for a cluster in which exactly the stores `failed` have failed. By default, those
+    /// are the stores that PD does not hear from.
     pub fn of(snapshot: &Snapshot, failed: Option<&BTreeSet<StoreId>>) -> Plan {
         let facts = crate::facts::of(snapshot);
-        let (is_explicit, unheard) = (failed.is_some(), snapshot.unheard());
-        let failed = failed.unwrap_or(&unheard).clone();
-        let recovery = Recovery::of(&facts, &failed);
-        let mut regions = RegionCounts::default();
-        let (mut majority_lost, mut all_voters_lost) = (Vec::new(), Vec::new());
-        let (mut emptied, gone) = (Vec::new(), recovery.gone.clone());
-        let (mut only_witnesses, mut with_witness) = (Vec::new(), Vec::new());
-        let (mut majority_in_doubt, mut data_in_doubt) = (Vec::new(), Vec::new());
+        let is_explicit = failed.is_some();
+        let unheard = snapshot.unheard();
+        let failed = failed.unwrap_or(&unheard);
+        let recovery = Recovery::of(&facts, failed);
+        let (tables, outside_tables) = tables::losses(snapshot, &recovery.actions);
+
+        let mut plan = Plan {
+            tikv_left: recovery.left(&facts, Engine::TiKv).count() as u64,
+            tiflash_left: recovery.left(&facts, Engine::TiFlash).count() as u64,
+            failed: failed.iter().copied().collect(),
+            is_explicit,
+            assumed_to_return: unheard.difference(failed).copied().collect(),
+            gone: recovery.gone.clone(),
+            loses_metadata: recovery.obstacles.contains(&Obstacle::MetadataLost),
+            tables,
+            outside_tables,
+            recovery,
+            // The rest is filled in below.
+            may_return: Vec::new(),
+            regions: RegionCounts::default(),
+            majority_lost: Vec::new(),
+            all_voters_lost: Vec::new(),
+            emptied: Vec::new(),
+            only_witnesses: Vec::new(),
+            with_witness: Vec::new(),
+            majority_in_doubt: Vec::new(),
+            data_in_doubt: Vec::new(),
+            without_leader: Vec::new(),
+            with_down_voter: Vec::new(),
+            with_pending_voter: Vec::new(),
+            bring_back: BringBack::default(),
+        };
+        let shortages = plan.count_majorities(snapshot);
+        for (index, region) in snapshot.regions.iter().enumerate() {
+            plan.list_region(snapshot, &facts, region, index);
+        }
+        plan.sort_region_lists();
+        plan.find_stores_to_bring_back(snapshot, &facts, &shortages);
+        plan
+    }
+
+    /// Counts and lists the Regions by the state of their majority. Returns the voters that they
+    /// are short of.
+    fn count_majorities(&mut self, snapshot: &Snapshot) -> Patterns {
         let mut patterns = Patterns::new();
-        let (mut with_down_voter, mut with_pending_voter) = (Vec::new(), Vec::new());
-        let is_running = |store| recovery.is_alive(store) && !unheard.contains(&store);
-        for (region, action) in snapshot.regions.iter().zip(&recovery.actions) {
-            let (standing, shortages) = quorum::standing(region, |store| !recovery.is_alive(store));
-            match standing {
-                Standing::Untouched => regions.untouched += 1,
-                Standing::Degraded => regions.degraded += 1,
-                Standing::MajorityLost => majority_lost.push(region.id),
-                Standing::AllVotersLost => all_voters_lost.push(region.id),
-            }
-            let living = || region.peers.iter().filter(|peer| recovery.can_lead(&facts, **peer));
-            let is_witness = |peer: &Peer| snapshot.witnesses.contains(&peer.id);
-            let is_down = |peer: &Peer| snapshot.down_peers.contains(&peer.id);
-            let is_late = |peer: &Peer| is_down(peer) || snapshot.pending_peers.contains(&peer.id);
-            let votes = |peer: &&Peer| peer.role != PeerRole::Learner && is_running(peer.store);
-            let late = || region.peers.iter().filter(|peer| is_late(peer)).filter(votes);
-            with_down_voter.extend(late().any(is_down).then_some(region.id));
-            with_pending_voter.extend((!late().all(is_down)).then_some(region.id));
-            match action {
-                RecoveryAction::None if living().any(is_down) => {
-                    // A dead store that is assumed to return brings its peers back.
-                    let is_down = |peer: &Peer| is_down(peer) && is_running(peer.store);
-                    let is_silent = |store| {
-                        !recovery.is_alive(store)
-                            || region.peer_on(store).as_ref().is_some_and(is_down)
-                    };
-                    let (_, shortages) = quorum::standing(region, is_silent);
-                    majority_in_doubt.extend((!shortages.is_empty()).then_some(region.id));
-                }
-                RecoveryAction::None => {}
-                RecoveryAction::ForceLeader => {
-                    with_witness.extend(living().any(is_witness).then_some(region.id));
-                    data_in_doubt.extend(living().all(is_late).then_some(region.id));
-                }
-                RecoveryAction::CreateEmpty => emptied.push(region.id),
-                RecoveryAction::Fail => only_witnesses.push(region.id),
+        for region in &snapshot.regions {
+            let (state, shortages) =
+                quorum::standing(region, |store| !self.recovery.is_alive(store));
+            match state {
+                Standing::Untouched => self.regions.untouched += 1,
+                Standing::Degraded => self.regions.degraded += 1,
+                Standing::MajorityLost => self.majority_lost.push(region.id),
+                Standing::AllVotersLost => self.all_voters_lost.push(region.id),
             }
             if !shortages.is_empty() {
                 *patterns.entry(shortages).or_default() += 1;
             }
         }
-        let without_leader = snapshot.with_ranges().iter().filter(|region| {
-            !snapshot.leaders.contains_key(&region.id)
-                && quorum::has_majority(region, |peer| is_running(peer.store))
-        });
-        let mut without_leader: Vec<RegionId> = without_leader.map(|region| region.id).collect();
+        self.regions.majority_lost = self.majority_lost.len();
+        self.regions.all_voters_lost = self.all_voters_lost.len();
+        patterns
+    }
+
+    /// Adds the snapshot's Region with this `index` to each list that its leader, its peers and its
+    /// fate in the recovery call for.
+    fn list_region(
+        &mut self,
+        snapshot: &Snapshot,
+        facts: &Facts<'_>,
+        region: &Region,
+        index: usize,
+    ) {
+        let recovery = &self.recovery;
+        // A store that is assumed to return counts as alive, but does not run yet.
+        let is_running =
+            |store| recovery.is_alive(store) && !self.assumed_to_return.contains(&store);
+        let is_down = |peer: &Peer| snapshot.down_peers.contains(&peer.id);
+        let is_behind = |peer: &Peer| is_down(peer) || snapshot.pending_peers.contains(&peer.id);
+
+        let has_range = index < snapshot.with_ranges().len();
+        if has_range
+            && !snapshot.leaders.contains_key(&region.id)
+            && quorum::has_majority(region, |peer| is_running(peer.store))
+        {
+            self.without_leader.push(region.id);
+        }
+
+        let is_running_voter =
+            |peer: &&Peer| peer.role != PeerRole::Learner && is_running(peer.store);
+        let voters_behind =
+            || region.peers.iter().filter(|peer| is_behind(peer)).filter(is_running_voter);
+        if voters_behind().any(is_down) {
+            self.with_down_voter.push(region.id);
+        }
+        if !voters_behind().all(is_down) {
+            self.with_pending_voter.push(region.id);
+        }
+
+        let candidates = || region.peers.iter().filter(|peer| recovery.can_lead(facts, **peer));
+        match recovery.actions[index] {
+            RecoveryAction::None if candidates().any(is_down) => {
+                // Count the majority again without the down peers. A dead store that is assumed to
+                // return brings its peers back.
+                let stays_down = |peer: Peer| is_down(&peer) && is_running(peer.store);
+                let is_silent = |store| {
+                    !recovery.is_alive(store) || region.peer_on(store).is_some_and(stays_down)
+                };
+                let (_, shortages) = quorum::standing(region, is_silent);
+                if !shortages.is_empty() {
+                    self.majority_in_doubt.push(region.id);
+                }
+            }
+            RecoveryAction::None => {}
+            RecoveryAction::ForceLeader => {
+                if candidates().any(|peer| snapshot.witnesses.contains(&peer.id)) {
+                    self.with_witness.push(region.id);
+                }
+                if candidates().all(is_behind) {
+                    self.data_in_doubt.push(region.id);
+                }
+            }
+            RecoveryAction::CreateEmpty => self.emptied.push(region.id),
+            RecoveryAction::Fail => self.only_witnesses.push(region.id),
+        }
+    }
+
+    /// Sorts the lists of Regions by ID. They are collected in key order.
+    fn sort_region_lists(&mut self) {
         for list in [
-            &mut without_leader,
-            &mut with_down_voter,
-            &mut with_pending_voter,
-            &mut majority_lost,
-            &mut all_voters_lost,
-            &mut emptied,
-            &mut only_witnesses,
-            &mut with_witness,
-            &mut majority_in_doubt,
-            &mut data_in_doubt,
+            &mut self.without_leader,
+            &mut self.with_down_voter,
+            &mut self.with_pending_voter,
+            &mut self.majority_lost,
+            &mut self.all_voters_lost,
+            &mut self.emptied,
+            &mut self.only_witnesses,
+            &mut self.with_witness,
+            &mut self.majority_in_doubt,
+            &mut self.data_in_doubt,
         ] {
             list.order();
         }
-        regions.majority_lost = majority_lost.len();
-        regions.all_voters_lost = all_voters_lost.len();
-        let (tables, outside_tables) = tables::losses(snapshot, &recovery.actions);
-        let loses_metadata = recovery.obstacles.contains(&Obstacle::MetadataLost);
-        let is_listed = |id: &StoreId| {
+    }
+
+    /// Finds the failed stores whose return would end the Regions' `shortages` of voters.
+    fn find_stores_to_bring_back(
+        &mut self,
+        snapshot: &Snapshot,
+        facts: &Facts<'_>,
+        shortages: &Patterns,
+    ) {
+        // Without any list of stores, assume that every failed store can return.
+        let can_return = |id: &StoreId| {
             facts.stores.get(id).map_or(facts.stores.is_empty(), |store| !store.is_removed())
         };
-        let mut returnable: Vec<StoreId> = failed.iter().copied().filter(is_listed).collect();
-        let mut bring_back = BringBack::of(&patterns, &returnable);
-        let mut may_return = Vec::new();
-        if matches!(bring_back.without_set, Some(WithoutSet::Beyond { .. })) {
-            let unlisted = gone.iter().copied().filter(|id| !snapshot.stores.contains_key(id));
-            let is_removed =
-                |id: &StoreId| facts.recovery.iter().any(|shown| shown.has_removed(*id));
-            may_return = unlisted.filter(|id| !is_removed(id)).collect();
+        let mut returnable: Vec<StoreId> = self.failed.iter().copied().filter(can_return).collect();
+        self.bring_back = BringBack::of(shortages, &returnable);
+        if !matches!(self.bring_back.without_set, Some(WithoutSet::Beyond { .. })) {
+            return;
         }
-        if !may_return.is_empty() {
-            returnable.extend(&may_return);
+
+        // Those are not enough. Stores that PD has no record of may register again, unless a
+        // recovery has removed them.
+        let was_removed =
+            |id: &StoreId| facts.recovery.iter().any(|recovery| recovery.has_removed(*id));
+        let unlisted = self.gone.iter().copied().filter(|id| !snapshot.stores.contains_key(id));
+        self.may_return = unlisted.filter(|id| !was_removed(id)).collect();
+        if !self.may_return.is_empty() {
+            returnable.extend(&self.may_return);
             returnable.order();
-            bring_back = BringBack::of(&patterns, &returnable);
-        }
-        Plan {
-            is_explicit,
-            may_return,
-            assumed_to_return: unheard.difference(&failed).copied().collect(),
-            gone,
-            regions,
-            majority_lost,
-            all_voters_lost,
-            emptied,
-            loses_metadata,
-            only_witnesses,
-            with_witness,
-            majority_in_doubt,
-            data_in_doubt,
-            without_leader,
-            with_down_voter,
-            with_pending_voter,
-            bring_back,
-            tables,
-            outside_tables,
-            failed: failed.into_iter().collect(),
-            left: [Engine::TiKv, Engine::TiFlash]
-                .map(|it| recovery.left(&facts, it).count() as u64),
-            recovery,
+            self.bring_back = BringBack::of(shortages, &returnable);
         }
     }
 }
@@ -247,7 +315,10 @@ impl Plan {
 impl Plan {
     /// How many stores of an engine are in service after the recovery.
     pub fn left(&self, engine: Engine) -> u64 {
-        self.left[usize::from(engine == Engine::TiFlash)]
+        match engine {
+            Engine::TiKv => self.tikv_left,
+            Engine::TiFlash => self.tiflash_left,
+        }
     }
 
     /// The stores that the recovery gives up, ascending.
@@ -256,6 +327,7 @@ impl Plan {
         all.into_iter().collect()
     }
 
+    /// Whether a majority is lost. Saying that none is takes complete evidence.
     pub fn verdict(&self, snapshot: &Snapshot) -> Majorities {
         if snapshot.stores.is_empty() || snapshot.regions.is_empty() {
             Majorities::NotEnoughData
@@ -268,26 +340,29 @@ impl Plan {
         }
     }
 
-    /// Whether every Region has its majority once the stores in [`Plan::assumed_to_return`] are
-    /// back. Until then the verdict is [`Majorities::NotEnoughData`].
+    /// Whether every Region has its majority once the stores in [`FailurePlan::assumed_to_return`]
+    /// are
+    /// back. Until then the verdict is [`MajorityVerdict::NotEnoughData`].
     pub fn has_majorities_after_return(&self, snapshot: &Snapshot) -> bool {
         !self.assumed_to_return.is_empty() && self.regions.lost() == 0 && self.knows_all(snapshot)
     }
 
     /// The cost of further failures; empty unless every Region is known to have its majority.
     pub fn tolerance(&self, snapshot: &Snapshot) -> Vec<Level> {
-        match self.regions.lost() == 0 && self.knows_all(snapshot) {
-            true => tolerance::levels(snapshot, &self.recovery),
-            false => Vec::new(),
+        if self.regions.lost() > 0 || !self.knows_all(snapshot) {
+            return Vec::new();
         }
+        tolerance::levels(snapshot, &self.recovery)
     }
 
-    /// The IDs of the tables or partitions that are hit and have no name, so no SQL is given.
+    /// The IDs of the affected tables or partitions without a known name, for which no SQL can be
+    /// given.
     pub(crate) fn unnamed(&self, snapshot: &Snapshot) -> Vec<TableId> {
         let hit = self.tables.iter().filter(|table| 0 < table.hit).map(|table| table.id);
         hit.filter(|id| !snapshot.table_names.contains_key(id)).collect()
     }
 
+    /// Whether the files are complete, and no warning suggests a failure that the plan overlooks.
     fn knows_all(&self, snapshot: &Snapshot) -> bool {
         snapshot.is_complete() && !Warning::all(snapshot, self).iter().any(Warning::hides_harm)
     }

@@ -1,5 +1,6 @@
-//! How far a recovery is that PD carries out now, and where it departs from the plan.
-//! `unsafe remove-failed-stores show` prints its course.
+//! Reads the output of `pd-ctl unsafe remove-failed-stores show`: how far a real recovery has come,
+//! and where it deviates from the *plan*, which predicts it from the cluster's other files. The
+//! output is a list of *entries*, each with a time, a headline (`info`) and detail lines.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -19,16 +20,17 @@ use cluster_files::{RecoveryStage, Snapshot};
 /// After 40 s, and since 8.5.7 after 60 s, PD asks again. PD: `storeRequestInterval`.
 const USUAL_S: u64 = 40;
 
+/// The state of the latest recovery that PD shows.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Progress {
     pub stage: Stage,
-    /// What made it fail, in PD's words.
+    /// The error that made it fail, in PD's words.
     pub error: Option<String>,
     /// The stores that PD gave up; none if it finds them itself.
     pub failed: BTreeSet<StoreId>,
     /// The stores that have not sent a heartbeat in this stage.
     pub unheard: Vec<StoreId>,
-    /// The stores that have not yet done what PD wants in this stage.
+    /// The stores that have not yet carried out PD's plan for this stage.
     pub busy: Vec<StoreId>,
     /// For how many seconds the stage has lasted.
     pub lasted_s: u64,
@@ -42,11 +44,11 @@ pub struct Progress {
     pub affected: Vec<TableId>,
     /// The Regions outside tables that PD calls affected then.
     pub affected_meta: Vec<RegionId>,
-    /// Where it departs from what the files lead to expect.
+    /// The differences from the plan.
     pub departures: Vec<Departure>,
 }
 
-/// Where a recovery departs from the plan.
+/// A way in which a real recovery differs from the plan.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Departure {
     /// PD waits for dead stores, which the command did not name: it will fail.
@@ -55,135 +57,136 @@ pub enum Departure {
     Hangs(Vec<StoreId>),
     /// PD waits for longer than usual.
     Slow(Vec<StoreId>),
-    /// Regions got a leader by force that had a majority when the files were written.
+    /// These Regions got a force leader although they had a majority when the files were saved.
     Unexpected(Vec<RegionId>),
-    /// Regions have no majority, and got no leader.
+    /// These Regions have no majority, but got no force leader.
     NotLed(Vec<RegionId>),
 }
 
 impl Progress {
-    /// How far the recovery is that `show` printed last; `None` if nothing of one was read.
+    /// The latest recovery in the snapshot, compared with the plan; `None` if it shows none.
     pub fn of(snapshot: &Snapshot) -> Option<Progress> {
         let (mut progress, actions) = Progress::parse(snapshot)?;
         progress.compare(snapshot, &actions);
         Some(progress)
     }
 
-    /// PD's account of the recovery, for the rules of the diagnosis.
+    /// The latest recovery in the snapshot, as facts for the health rules.
     pub(crate) fn facts(snapshot: &Snapshot) -> Option<RecoveryFacts> {
-        let (shown, actions) = Progress::parse(snapshot)?;
+        let (progress, actions) = Progress::parse(snapshot)?;
         let is_first = |entry: &&RecoveryStage| stage(entry) == Some(Stage::CollectReport);
-        let begun = snapshot.recovery.iter().rfind(is_first).and_then(|it| moment_s(&it.time));
-        let now = snapshot.recovery.last().and_then(|entry| moment_s(&entry.time));
+        let started_s =
+            snapshot.recovery.iter().rfind(is_first).and_then(|entry| moment_s(&entry.time));
+        let latest_s = snapshot.recovery.last().and_then(|entry| moment_s(&entry.time));
         Some(RecoveryFacts {
-            stage: shown.stage,
-            lasted_ms: now.zip(begun).map(|(now, begun)| now.saturating_sub(begun) * SECOND),
-            named: shown.failed.into_iter().collect(),
-            awaited: [shown.unheard, shown.busy].concat(),
+            stage: progress.stage,
+            lasted_ms: latest_s
+                .zip(started_s)
+                .map(|(latest_s, started_s)| latest_s.saturating_sub(started_s) * SECOND),
+            named: progress.failed.into_iter().collect(),
+            awaited: [progress.unheard, progress.busy].concat(),
             destroyed: actions.destroyed.into_iter().collect(),
-            affected: shown.affected,
+            affected: progress.affected,
         })
     }
 
-    /// PD's account alone, not yet compared with the plan.
+    /// Parses the latest recovery, without comparing it with the plan. Also returns PD's orders to
+    /// the stores.
     fn parse(snapshot: &Snapshot) -> Option<(Progress, Actions)> {
-        let begins = |entry: &RecoveryStage| stage(entry) == Some(Stage::CollectReport);
-        let all = &snapshot.recovery;
-        let first = all.iter().rposition(begins).unwrap_or(0);
-        let course = &all[first..];
-        let (now, entry) = course.iter().rev().find_map(|entry| Some((stage(entry)?, entry)))?;
-        let last = course.last()?;
-        let stores = |what| course.last().map_or_else(Vec::new, |entry| ids(&entry.details, what));
-        let begun = moment_s(&entry.time);
-        let lasted_s =
-            moment_s(&last.time).zip(begun).map_or(0, |(to, from)| to.saturating_sub(from));
-        let error = course.iter().find_map(|entry| {
-            // Up to 6.2 PD gives the error alone.
-            if let (Some(Stage::ExitForceLeader), Some(error)) =
-                (stage(entry), entry.details.first())
-            {
-                return Some(error.trim_start_matches("triggered by error: ").to_owned());
-            }
-            let lines = entry.details.iter().chain([&entry.info]);
-            let error = |line: &String| {
-                let (before, error) = line.split_once(": ")?;
-                let is_error =
-                    before.ends_with("error") || before.to_ascii_lowercase().ends_with("failed");
-                is_error.then(|| error.to_owned())
-            };
-            lines.filter_map(error).next()
-        });
-        let named = |text: &String| {
-            text.to_ascii_lowercase().contains("failed stores ").then(|| numbers(text))
+        // Every recovery begins by collecting reports.
+        let begins_recovery = |entry: &RecoveryStage| stage(entry) == Some(Stage::CollectReport);
+        let start = snapshot.recovery.iter().rposition(begins_recovery).unwrap_or(0);
+        let entries = &snapshot.recovery[start..];
+
+        // The last entry may only report on the stage that an earlier entry began.
+        let (current_stage, stage_entry) =
+            entries.iter().rev().find_map(|entry| Some((stage(entry)?, entry)))?;
+        let last = entries.last()?;
+        let lasted_s = match (moment_s(&stage_entry.time), moment_s(&last.time)) {
+            (Some(from), Some(to)) => to.saturating_sub(from),
+            _ => 0,
         };
-        let lines = course[0].details.iter().chain([&course[0].info]);
-        let failed = lines.filter_map(named).flatten().map(StoreId).collect();
-        let affected = |what: &str| {
-            let is_affected = |line: &&String| line.to_ascii_lowercase().starts_with(what);
-            let mut ids: Vec<u64> =
-                last.details.iter().filter(is_affected).flat_map(|line| numbers(line)).collect();
-            ids.order();
-            ids
-        };
-        let actions = Actions::of(course.iter().flat_map(|entry| entry.actions.values().flatten()));
+
+        let actions =
+            Actions::of(entries.iter().flat_map(|entry| entry.actions.values().flatten()));
         let progress = Progress {
-            stage: now,
-            error,
-            failed,
-            unheard: stores("not dispatched plan"),
-            busy: stores("not reported to PD"),
+            stage: current_stage,
+            error: entries.iter().find_map(parse_error),
+            failed: parse_failed_stores(&entries[0]),
+            unheard: ids(&last.details, "not dispatched plan"),
+            busy: ids(&last.details, "not reported to PD"),
             lasted_s,
             tiflash_ahead: Vec::new(),
             has_given_up: false,
-            affected: affected("affected table ids").into_iter().map(TableId).collect(),
-            affected_meta: affected("affected meta regions").into_iter().map(RegionId).collect(),
+            affected: sorted_ids(last, "affected table ids").into_iter().map(TableId).collect(),
+            affected_meta: sorted_ids(last, "affected meta regions")
+                .into_iter()
+                .map(RegionId)
+                .collect(),
             departures: Vec::new(),
         };
         Some((progress, actions))
     }
 
-    /// Looks where the files said something else.
+    /// Compares PD's `actions` with the plan for the same stores, and records the deviations.
     fn compare(&mut self, snapshot: &Snapshot, actions: &Actions) {
-        let plan = Plan::of(snapshot, (!self.failed.is_empty()).then_some(&self.failed));
-        let dead = snapshot.unheard();
-        let (overlooked, slow): (Vec<StoreId>, Vec<StoreId>) =
-            self.unheard.iter().partition(|store| dead.contains(store));
-        let slow: Vec<StoreId> = slow.into_iter().chain(self.busy.iter().copied()).collect();
-        let is_slow = USUAL_S < self.lasted_s && self.stage.is_running();
+        let named = if self.failed.is_empty() { None } else { Some(&self.failed) };
+        let plan = Plan::of(snapshot, named);
         let lost: BTreeSet<RegionId> =
             plan.majority_lost.iter().chain(&plan.all_voters_lost).copied().collect();
         let emptied: BTreeSet<RegionId> = plan.emptied.iter().copied().collect();
-        let known: BTreeSet<RegionId> = snapshot.regions.iter().map(|region| region.id).collect();
-        self.tiflash_ahead = (&actions.destroyed & &(&lost - &emptied)).into_iter().collect();
-        // Files were saved later, and do not tell what was lost before, if all stores that were
-        // named are Tombstone, or all Regions that got a leader by force have their majority.
+        let needs_force_leader = &lost - &emptied;
+        self.tiflash_ahead = (&actions.destroyed & &needs_force_leader).into_iter().collect();
+
         let is_gone = |store: &StoreId| {
             let store = snapshot.stores.get(store);
             store.is_none_or(|store| store.status == Some(StoreStatus::Tombstone))
         };
-        let is_led = !actions.forced.is_empty() && actions.forced.is_disjoint(&lost);
-        let is_later = !snapshot.stores.is_empty() && (is_led || self.failed.iter().all(is_gone));
         self.has_given_up = self.failed.iter().any(|store| !is_gone(store));
-        let unexpected = (&(&actions.forced & &known) - &lost).into_iter();
-        let unexpected = unexpected.filter(|_| !is_later).collect();
-        let was_forced =
-            Stage::ForceLeader < self.stage && self.error.is_none() && !actions.is_cut && !is_later;
-        let not_led = &(&lost - &emptied) - &actions.forced;
-        let not_led = not_led.into_iter().filter(|_| was_forced).collect();
-        let waits = match snapshot.release().map(|release| release.knobs().recovery_timeout) {
-            Some(RecoveryTimeout::Ignored) => Departure::Hangs,
-            Some(RecoveryTimeout::Kept) | None => Departure::Overlooked,
-        };
-        let departures = [
-            some(overlooked).map(waits),
-            (is_slow && !slow.is_empty()).then_some(Departure::Slow(slow)),
-            some(unexpected).map(Departure::Unexpected),
-            some(not_led).map(Departure::NotLed),
-        ];
-        self.departures = departures.into_iter().flatten().collect();
+        self.record_awaited_stores(snapshot);
+
+        // Files that were saved after the recovery began do not show what was lost before. They are
+        // recognized by all named stores being Tombstone, or all force-led Regions having a
+        // majority.
+        let all_recovered = !actions.forced.is_empty() && actions.forced.is_disjoint(&lost);
+        if !snapshot.stores.is_empty() && (all_recovered || self.failed.iter().all(is_gone)) {
+            return;
+        }
+
+        let known: BTreeSet<RegionId> = snapshot.regions.iter().map(|region| region.id).collect();
+        let unexpected = &(&actions.forced & &known) - &lost;
+        if !unexpected.is_empty() {
+            self.departures.push(Departure::Unexpected(unexpected.into_iter().collect()));
+        }
+
+        let knows_all_force_leaders =
+            self.stage > Stage::ForceLeader && self.error.is_none() && !actions.is_cut;
+        let missing = &needs_force_leader - &actions.forced;
+        if knows_all_force_leaders && !missing.is_empty() {
+            self.departures.push(Departure::NotLed(missing.into_iter().collect()));
+        }
     }
 
-    /// The stage in a sentence.
+    /// Records a deviation if PD waits for dead stores, or unusually long for live ones.
+    fn record_awaited_stores(&mut self, snapshot: &Snapshot) {
+        let silent = snapshot.unheard();
+        let (dead, mut slow): (Vec<StoreId>, Vec<StoreId>) =
+            self.unheard.iter().partition(|store| silent.contains(store));
+        if !dead.is_empty() {
+            let timeout = snapshot.release().map(|release| release.knobs().recovery_timeout);
+            self.departures.push(match timeout {
+                Some(RecoveryTimeout::Ignored) => Departure::Hangs(dead),
+                Some(RecoveryTimeout::Kept) | None => Departure::Overlooked(dead),
+            });
+        }
+
+        slow.extend(&self.busy);
+        if self.lasted_s > USUAL_S && self.stage.is_running() && !slow.is_empty() {
+            self.departures.push(Departure::Slow(slow));
+        }
+    }
+
+    /// Describes the current stage in a sentence.
     pub fn stage_text(&self, lang: Lang) -> String {
         let error = self.error.as_deref().unwrap_or_default();
         match self.stage {
@@ -202,31 +205,38 @@ impl Progress {
         }
     }
 
-    /// All of it in words, a sentence a line, the most important first.
+    /// Describes the recovery, one sentence a line, the most important first.
     pub fn lines(&self, lang: Lang) -> Vec<String> {
-        let stage = self.stage_text(lang);
-        let waits: Vec<StoreId> = self.unheard.iter().chain(&self.busy).copied().collect();
-        // The usual duration would reassure where the wait is for dead stores.
+        let mut lines = vec![self.stage_text(lang)];
+        lines.extend(self.departures.iter().map(|deviation| deviation.text(lang)));
+
+        // This sentence gives the usual duration, which would mislead if PD waits for dead stores.
+        let awaited: Vec<StoreId> = self.unheard.iter().chain(&self.busy).copied().collect();
         let is_stuck = self
             .departures
             .iter()
-            .any(|one| matches!(one, Departure::Hangs(_) | Departure::Overlooked(_)));
-        let waits = (self.stage.is_running() && !is_stuck && !waits.is_empty())
-            .then(|| text!(lang, "progress-waits", stores = list(lang, &waits)));
-        let ahead = (!self.tiflash_ahead.is_empty()).then(|| {
-            text!(lang, "progress-tiflash-ahead", regions = list(lang, &self.tiflash_ahead))
-        });
-        let departures = self.departures.iter().map(|departure| departure.text(lang));
-        let meta = (!self.affected_meta.is_empty())
-            .then(|| text!(lang, "progress-meta", regions = list(lang, &self.affected_meta)));
-        let is_over = self.has_given_up && !self.stage.is_running();
-        let save_again = is_over.then(|| lang.text("progress-save-again").to_owned());
-        let lines = std::iter::once(stage).chain(departures).chain(waits).chain(ahead);
-        lines.chain(meta).chain(save_again).collect()
+            .any(|deviation| matches!(deviation, Departure::Hangs(_) | Departure::Overlooked(_)));
+        if self.stage.is_running() && !is_stuck && !awaited.is_empty() {
+            lines.push(text!(lang, "progress-waits", stores = list(lang, &awaited)));
+        }
+
+        if !self.tiflash_ahead.is_empty() {
+            let regions = list(lang, &self.tiflash_ahead);
+            lines.push(text!(lang, "progress-tiflash-ahead", regions));
+        }
+        if !self.affected_meta.is_empty() {
+            lines.push(text!(lang, "progress-meta", regions = list(lang, &self.affected_meta)));
+        }
+        // The other files are from before the recovery, and so out of date once it has ended.
+        if self.has_given_up && !self.stage.is_running() {
+            lines.push(lang.text("progress-save-again").to_owned());
+        }
+        lines
     }
 }
 
 impl Departure {
+    /// The sentence that the operator reads.
     pub fn text(&self, lang: Lang) -> String {
         match self {
             Departure::Overlooked(stores) => {
@@ -244,16 +254,19 @@ impl Departure {
     }
 }
 
-/// What PD told the stores to do with Regions.
+/// The orders that PD gave the stores during a recovery.
 #[derive(Default)]
 struct Actions {
+    /// The Regions that got a force leader.
     forced: BTreeSet<RegionId>,
+    /// The Regions of which a peer was destroyed.
     destroyed: BTreeSet<RegionId>,
-    /// The end of some line is missing.
+    /// Whether the end of some line is missing, so that the sets may be incomplete.
     is_cut: bool,
 }
 
 impl Actions {
+    /// Collects the Regions from PD's lines of actions.
     fn of<'a>(lines: impl Iterator<Item = &'a String>) -> Actions {
         let mut actions = Actions::default();
         for line in lines {
@@ -271,7 +284,7 @@ impl Actions {
 
 /// The stage that an entry begins, whatever the release. PD: `changeStage`.
 fn stage(entry: &RecoveryStage) -> Option<Stage> {
-    // Of this one people often paste the middle alone.
+    // People often paste only the details of this stage, without its headline.
     if entry.info.is_empty() && entry.details.iter().any(|line| line.contains(" demotes peers ")) {
         return Some(Stage::DemoteFailedVoter);
     }
@@ -288,32 +301,60 @@ fn stage(entry: &RecoveryStage) -> Option<Stage> {
         ("unsafe recovery finished", Stage::Finished),
         ("unsafe recovery failed", Stage::Failed),
     ]);
-    stages.into_iter().find(|(begins, _)| info.starts_with(begins)).map(|(_, stage)| stage)
+    stages.into_iter().find(|(prefix, _)| info.starts_with(prefix)).map(|(_, stage)| stage)
 }
 
-/// The stores of the line that says `what`.
-fn ids(details: &[String], what: &str) -> Vec<StoreId> {
-    let lines = details.iter().filter(|line| line.contains(what));
+/// The error that an entry reports, in PD's words.
+fn parse_error(entry: &RecoveryStage) -> Option<String> {
+    // Up to 6.2, PD gives the error without this prefix.
+    if stage(entry) == Some(Stage::ExitForceLeader)
+        && let Some(error) = entry.details.first()
+    {
+        return Some(error.trim_start_matches("triggered by error: ").to_owned());
+    }
+    for line in entry.details.iter().chain([&entry.info]) {
+        let Some((label, error)) = line.split_once(": ") else { continue };
+        if label.ends_with("error") || label.to_ascii_lowercase().ends_with("failed") {
+            return Some(error.to_owned());
+        }
+    }
+    None
+}
+
+/// The failed stores that a recovery's first entry names.
+fn parse_failed_stores(entry: &RecoveryStage) -> BTreeSet<StoreId> {
+    let lines = entry.details.iter().chain([&entry.info]);
+    let lines = lines.filter(|line| line.to_ascii_lowercase().contains("failed stores "));
     lines.flat_map(|line| numbers(line)).map(StoreId).collect()
 }
 
-/// The numbers at the end of a line, such as `34, 44`. One that is cut is none.
+/// The IDs at the end of the entry's detail lines that begin with `prefix`, in any case.
+fn sorted_ids(entry: &RecoveryStage, prefix: &str) -> Vec<u64> {
+    let lines = entry.details.iter().filter(|line| line.to_ascii_lowercase().starts_with(prefix));
+    let mut ids: Vec<u64> = lines.flat_map(|line| numbers(line)).collect();
+    ids.order();
+    ids
+}
+
+/// The stores at the end of the lines that contain `phrase`.
+fn ids(details: &[String], phrase: &str) -> Vec<StoreId> {
+    let lines = details.iter().filter(|line| line.contains(phrase));
+    lines.flat_map(|line| numbers(line)).map(StoreId).collect()
+}
+
+/// The numbers at the end of a line, such as `34, 44`. A number that is cut off by `…` is left out.
 fn numbers(line: &str) -> Vec<u64> {
     let is_list = |c: char| c.is_ascii_digit() || ", …".contains(c);
     let begin = line.trim_end_matches(is_list).len();
     line[begin..].split(", ").filter_map(|number| number.trim().parse().ok()).collect()
 }
 
-/// A moment such as `2026-12-17 10:45:07.924` in seconds. Only differences are meaningful.
+/// Parses a time such as `2026-12-17 10:45:07.924` into seconds. Only differences are meaningful.
 fn moment_s(text: &str) -> Option<u64> {
     // jiff's parser would add ten kilobytes to the page's download.
-    let field = |at: usize| text.get(at..at + 2)?.parse().ok();
+    let field = |offset: usize| text.get(offset..offset + 2)?.parse().ok();
     let day = jiff::civil::Date::new(text.get(..4)?.parse().ok()?, field(5)?, field(8)?).ok()?;
     let moment =
         day.to_datetime(jiff::civil::Time::new(field(11)?, field(14)?, field(17)?, 0).ok()?);
     u64::try_from(moment.duration_since(jiff::civil::DateTime::MIN).as_secs()).ok()
-}
-
-fn some<T>(items: Vec<T>) -> Option<Vec<T>> {
-    (!items.is_empty()).then_some(items)
 }

@@ -1,4 +1,5 @@
-//! The steps of an unsafe recovery from here, with what has to follow it, and the way around it.
+//! Turns a recovery plan into commands: the unsafe recovery itself, the repairs that have to follow
+//! it, and the alternative of starting failed stores again.
 
 use std::collections::BTreeMap;
 
@@ -19,20 +20,24 @@ use crate::{Forecast, Plan, Progress};
 use cluster_files::Snapshot;
 
 impl PlannedCommand {
-    /// The steps of the recovery that the plan is about, on the release of the forecast; after it,
-    /// what remains of them. None where no Region needs it, or there is an obstacle.
+    /// All steps of the plan's recovery on the forecast's release; if it is over, only the checks
+    /// that remain. Empty if no Region needs a recovery, or an obstacle prevents it.
     pub fn all(
         snapshot: &Snapshot,
         plan: &Plan,
         forecast: Option<&Forecast>,
     ) -> Vec<PlannedCommand> {
-        let shown = Progress::of(snapshot);
-        let is_over = shown.as_ref().is_some_and(|shown| shown.stage == RecoveryStage::Finished);
-        let has_given_up = shown.as_ref().is_some_and(|shown| shown.has_given_up);
+        let progress = Progress::of(snapshot);
+        let is_over =
+            progress.as_ref().is_some_and(|progress| progress.stage == RecoveryStage::Finished);
+        let has_given_up = progress.as_ref().is_some_and(|progress| progress.has_given_up);
         if plan.regions.lost() == 0 || is_over && has_given_up {
-            return checks(snapshot, shown.into_iter().flat_map(|shown| shown.affected));
+            return checks(snapshot, progress.into_iter().flat_map(|progress| progress.affected));
         }
-        if plan.recovery.steps.is_empty() || forecast.is_some_and(|it| it.fails == Chance::Always) {
+
+        if plan.recovery.steps.is_empty()
+            || forecast.is_some_and(|forecast| forecast.fails == Chance::Always)
+        {
             return Vec::new();
         }
         let earlier = Progress::facts(snapshot);
@@ -40,23 +45,27 @@ impl PlannedCommand {
 
         // After an upgrade, the forecast for the old release no longer applies.
         let is_upgraded = upgrade(snapshot, earlier.as_ref()).is_some();
-        if !is_upgraded && let Some(risk) = forecast.and_then(|it| it.risk(snapshot)) {
+        if !is_upgraded && let Some(risk) = forecast.and_then(|forecast| forecast.risk(snapshot)) {
             let first = steps.iter().position(PlannedCommand::gives_up).unwrap_or(0);
             steps.insert(first, PlannedCommand::MayFail(risk));
         }
 
-        // With TiUP, the lost nodes have made way for the upgrade already.
-        let new = PlannedCommand::scale_out(snapshot, placement::after_recovery(snapshot, plan));
-        let (new, removal) = if is_upgraded && !is_kubernetes(snapshot) {
-            (new, Vec::new())
+        // Replace the lost nodes. With TiUP, they were removed before the upgrade already.
+        let scale_out =
+            PlannedCommand::scale_out(snapshot, placement::after_recovery(snapshot, plan));
+        let (scale_out, removal) = if is_upgraded && !is_kubernetes(snapshot) {
+            (scale_out, Vec::new())
         } else {
-            lost::replace(snapshot, &plan.given_up(), new)
+            lost::replace(snapshot, &plan.given_up(), scale_out)
         };
-        steps.extend(new);
+        steps.extend(scale_out);
 
         // A recovery empties PD's cache, and SQL fails for a Region until its leader has reported.
         let mut sql = tiflash(snapshot, plan, forecast);
-        sql.extend(checks(snapshot, plan.tables.iter().filter(|it| it.hit > 0).map(|it| it.id)));
+        sql.extend(checks(
+            snapshot,
+            plan.tables.iter().filter(|table| table.hit > 0).map(|table| table.id),
+        ));
         if !sql.is_empty() {
             steps.push(Wait::AllRegions.into());
         }
@@ -65,7 +74,8 @@ impl PlannedCommand {
         steps
     }
 
-    /// The steps up to the end of the recovery itself. An `earlier` one may have met a bug.
+    /// The steps up to the end of the recovery itself. If an `earlier` recovery has failed because
+    /// of a bug, they begin with an upgrade.
     pub(crate) fn recover(
         snapshot: &Snapshot,
         plan: &Plan,
@@ -75,23 +85,26 @@ impl PlannedCommand {
         if !plan.assumed_to_return.is_empty() {
             steps.extend(PlannedCommand::start(snapshot, &plan.assumed_to_return));
         }
+
         let mut show = PlannedCommand::show(snapshot);
         if let Some(release) = upgrade(snapshot, earlier) {
             steps.extend(lost::before_upgrade(snapshot, &plan.given_up()));
             steps.push(Task::Upgrade(release).on(snapshot));
             show = PlannedCommand::Show(release.knobs().show_words);
         }
+
         for step in &plan.recovery.steps {
             let command = match step {
                 RecoveryStep::CancelDelete(store) => {
                     steps.push(PlannedCommand::cancel_delete(snapshot, *store));
                     continue;
                 }
-                RecoveryStep::RemoveFailedStores(all) => {
-                    PlannedCommand::RemoveFailedStores(all.clone())
+                RecoveryStep::RemoveFailedStores(stores) => {
+                    PlannedCommand::RemoveFailedStores(stores.clone())
                 }
                 RecoveryStep::AutoDetect => PlannedCommand::AutoDetect,
             };
+            // PD does not cancel running operators, so look at them before the first recovery.
             if !steps.contains(&PlannedCommand::ShowOperators) {
                 steps.push(PlannedCommand::ShowOperators);
             }
@@ -109,18 +122,20 @@ pub(super) fn upgrade(snapshot: &Snapshot, earlier: Option<&RecoveryFacts>) -> O
     bugs::of_recovery(snapshot, earlier)?.upgrade_to(snapshot)
 }
 
-/// The way on after a recovery that has failed, if these `steps` run it again.
+/// The step that says how to go on after a failed recovery; `None` unless one has failed and these
+/// `steps` run it again.
 pub(crate) fn after_failure(
     snapshot: &Snapshot,
     steps: &[PlannedCommand],
 ) -> Option<PlannedCommand> {
-    let failed = Progress::facts(snapshot).filter(|it| it.stage == RecoveryStage::Failed)?;
+    let failed =
+        Progress::facts(snapshot).filter(|recovery| recovery.stage == RecoveryStage::Failed)?;
     let again = PlannedCommand::RecoverAgain(upgrade(snapshot, Some(&failed)));
     steps.iter().any(PlannedCommand::gives_up).then_some(again)
 }
 
-/// Whether a recovery that failed has made all stores of the plan Tombstone, so that none is left
-/// to decide about.
+/// Whether a failed recovery has made all stores of the plan Tombstone already, so that running it
+/// again gives up nothing more.
 pub(crate) fn is_repeat(snapshot: &Snapshot, plan: &Plan) -> bool {
     Progress::facts(snapshot).is_some_and(|earlier| {
         earlier.stage == RecoveryStage::Failed
@@ -128,36 +143,40 @@ pub(crate) fn is_repeat(snapshot: &Snapshot, plan: &Plan) -> bool {
     })
 }
 
+/// `ADMIN CHECK TABLE` for each of the tables whose name is known.
 fn checks(snapshot: &Snapshot, tables: impl Iterator<Item = TableId>) -> Vec<PlannedCommand> {
     let tables = NamedTable::all(snapshot, tables).into_iter();
     tables.map(|table| PlannedCommand::CheckTable(table.name)).collect()
 }
 
-/// Resets the TiFlash replicas that need it, and lowers the numbers that exceed the stores left.
+/// The SQL that resets the TiFlash replicas that need it after the recovery, and lowers the replica
+/// counts that exceed the TiFlash stores left.
 fn tiflash(snapshot: &Snapshot, plan: &Plan, forecast: Option<&Forecast>) -> Vec<PlannedCommand> {
-    let left = plan.left(Engine::TiFlash);
+    let stores_left = plan.left(Engine::TiFlash);
     let resets = Resets::of(snapshot, plan, forecast);
-    let wanting = snapshot.tiflash_replicas.iter().filter(|(_, wanted)| **wanted > 0);
-    let (reset, others): (Vec<NamedTable>, Vec<NamedTable>) =
-        NamedTable::all(snapshot, wanting.map(|(id, _)| *id))
+    let with_replicas = snapshot.tiflash_replicas.iter().filter(|(_, wanted)| **wanted > 0);
+    let (to_reset, others): (Vec<NamedTable>, Vec<NamedTable>) =
+        NamedTable::all(snapshot, with_replicas.map(|(id, _)| *id))
             .into_iter()
-            .partition(|table| left == 0 || table.ids.iter().any(|id| resets.contains(id)));
-    let mut steps = PlannedCommand::reset_tiflash(snapshot, &reset, left);
-    let too_many = others.iter().filter(|table| table.tiflash_replicas(snapshot) > Some(left));
-    steps.extend(too_many.map(|table| table.set_tiflash(snapshot, left)));
+            .partition(|table| stores_left == 0 || table.ids.iter().any(|id| resets.contains(id)));
+
+    let mut steps = PlannedCommand::reset_tiflash(snapshot, &to_reset, stores_left);
+    let too_many =
+        others.iter().filter(|table| table.tiflash_replicas(snapshot) > Some(stores_left));
+    steps.extend(too_many.map(|table| table.set_tiflash(snapshot, stores_left)));
     steps
 }
 
 /// The smallest sets of stores to bring back instead of a recovery; none once that has begun.
 pub fn sets<'a>(snapshot: &Snapshot, plan: &'a Plan) -> &'a [Vec<StoreId>] {
-    match Progress::of(snapshot).is_some_and(|shown| shown.has_given_up) {
-        true => &[],
-        false => &plan.bring_back.sets,
+    if Progress::of(snapshot).is_some_and(|progress| progress.has_given_up) {
+        return &[];
     }
+    &plan.bring_back.sets
 }
 
-/// For each smallest set of stores whose return saves every Region, what starts it again, together
-/// with the stores that the plan assumes to come back.
+/// One alternative step for each smallest set of stores whose return saves every Region. It starts
+/// that set, together with the stores that the plan assumes to come back.
 pub fn start_again(snapshot: &Snapshot, plan: &Plan) -> Vec<PlannedCommand> {
     let mut sets = sets(snapshot, plan).to_vec();
     if sets.is_empty() && !plan.assumed_to_return.is_empty() {
@@ -167,9 +186,12 @@ pub fn start_again(snapshot: &Snapshot, plan: &Plan) -> Vec<PlannedCommand> {
         set.extend(&plan.assumed_to_return);
         set.order();
     }
-    // First the stores that help most by themselves.
-    let alone: BTreeMap<StoreId, usize> = plan.bring_back.alone.iter().copied().collect();
-    let regained = |set: &Vec<StoreId>| set.iter().filter_map(|store| alone.get(store)).max();
+
+    // Put first the set with the store that helps most by itself.
+    let regained_by_store: BTreeMap<StoreId, usize> =
+        plan.bring_back.alone.iter().copied().collect();
+    let regained =
+        |set: &Vec<StoreId>| set.iter().filter_map(|store| regained_by_store.get(store)).max();
     sets.order_by_key(|set| std::cmp::Reverse(regained(set).copied()));
     sets.into_iter().map(|set| Task::Start(set).on(snapshot)).collect()
 }

@@ -1,4 +1,5 @@
-//! What the tables lose: for each its Regions, and those that cannot elect a leader.
+//! Counts each table's losses: how many of its Regions are *hit*, that is cannot elect a leader,
+//! and how many a recovery would empty.
 
 use std::ops::Range;
 
@@ -36,17 +37,18 @@ pub struct OutsideLoss {
     pub emptied: usize,
 }
 
-/// What each table loses, and what is lost outside tables, if the recovery does this with the
-/// Regions, in their order. Where ranges were not given, nobody knows the tables.
+/// Returns the losses of each table, and those outside tables. `actions` has the recovery's action
+/// for each Region of the snapshot. Regions without a known key range are left out.
 pub(crate) fn losses(
     snapshot: &Snapshot,
     actions: &[RecoveryAction],
 ) -> (Vec<TableLoss>, OutsideLoss) {
     let ids = TableIds::of(snapshot);
-    let none =
+    let no_loss =
         |id: &_| TableLoss { id: *id, regions: 0, hit: 0, emptied: 0, shared: 0, shared_hit: 0 };
-    let mut tables: Vec<TableLoss> = ids.ids.iter().map(none).collect();
+    let mut tables: Vec<TableLoss> = ids.ids.iter().map(no_loss).collect();
     let mut outside = OutsideLoss::default();
+
     for (region, action) in snapshot.with_ranges().iter().zip(actions) {
         let hit = usize::from(*action != RecoveryAction::None);
         let emptied = usize::from(action.loses_all());
@@ -65,6 +67,7 @@ pub(crate) fn losses(
             table.shared_hit += shared * hit;
         }
     }
+
     tables.retain(|table| 0 < table.regions);
     (tables, outside)
 }
@@ -77,16 +80,26 @@ pub struct TableIds {
 }
 
 impl TableIds {
-    /// Those that have a name, or a key at which a Region begins or ends.
+    /// Finds the tables that have a name in the snapshot, or a key at which a Region begins or
+    /// ends.
     pub fn of(snapshot: &Snapshot) -> TableIds {
         let mut ids: Vec<TableId> = snapshot.table_names.keys().copied().collect();
         for region in snapshot.with_ranges() {
             let first = snapshot.table_of(&region.start);
-            ids.extend(first.filter(|table| ids.last() != Some(table)));
+            if let Some(table) = first
+                && ids.last() != Some(&table)
+            {
+                ids.push(table);
+            }
             // A Region that ends where a table begins has nothing of it.
-            let last = snapshot.table_of(&region.end).filter(|table| Some(*table) != first);
-            ids.extend(last.filter(|table| region.end != snapshot.table_prefix(*table)));
+            if let Some(table) = snapshot.table_of(&region.end)
+                && Some(table) != first
+                && region.end != snapshot.table_prefix(table)
+            {
+                ids.push(table);
+            }
         }
+
         ids.order();
         ids.dedup();
         ids.order_by_cached_key(|id| snapshot.table_prefix(*id));
@@ -100,14 +113,15 @@ impl TableIds {
         self.ids
     }
 
-    /// The tables of which a Region with a range has a part.
+    /// The tables that overlap a Region, which must have a known key range.
     pub fn of_region(&self, region: &Region) -> &[TableId] {
         &self.ids[self.range(region)]
     }
 
+    /// The indexes of the tables that overlap a Region.
     fn range(&self, region: &Region) -> Range<usize> {
         let from = self.ranges.partition_point(|(_, end)| *end <= region.start);
         let reaches = |(start, _): &(Key, Key)| region.end.is_empty() || *start < region.end;
-        from..from + self.ranges[from..].iter().take_while(|it| reaches(it)).count()
+        from..from + self.ranges[from..].iter().take_while(|range| reaches(range)).count()
     }
 }

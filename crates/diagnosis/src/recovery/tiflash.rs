@@ -1,4 +1,5 @@
-//! Tables whose TiFlash replicas need a reset: their number is set to 0, and later set again.
+//! Finds the tables whose TiFlash replicas need a *reset* after a recovery: the replica count is
+//! set to 0, and later back.
 
 use std::collections::BTreeSet;
 
@@ -24,39 +25,50 @@ pub(crate) struct Resets {
 }
 
 impl Resets {
+    /// Takes the `forecast`'s word where it covers a table, and assumes the worst elsewhere.
     pub(crate) fn of(snapshot: &Snapshot, plan: &Plan, forecast: Option<&Forecast>) -> Resets {
         // A forecast covers one release, and only the stores that PD lists.
         let is_covered = snapshot.release().is_some()
             && plan.gone.iter().all(|store| snapshot.stores.contains_key(store));
         let replicated = with_learners(snapshot);
-        let wanted = snapshot.tiflash_replicas.iter().filter(|(_, count)| 0 < **count);
-        let wanted: BTreeSet<TableId> = wanted.map(|(id, _)| *id).collect();
         let mut resets = Resets::default();
         for table in plan.tables.iter().filter(|table| replicated.contains(&table.id)) {
-            let outlook = forecast.and_then(|forecast| forecast.tables.get(&table.id));
-            let is_whole = is_covered && outlook.is_some_and(|outlook| !outlook.is_partial);
-            match outlook.and_then(|outlook| outlook.tiflash) {
+            let table_forecast = forecast.and_then(|forecast| forecast.tables.get(&table.id));
+            let is_fully_simulated = is_covered
+                && table_forecast.is_some_and(|table_forecast| !table_forecast.is_partial);
+            match table_forecast.and_then(|table_forecast| table_forecast.tiflash) {
                 Some(TiflashRepair::Reset | TiflashRepair::ResetAndWait) => {
                     resets.simulated.insert(table.id);
                 }
-                Some(TiflashRepair::Nothing | TiflashRepair::Unknown) if is_whole => {}
-                Some(_) | None => resets.assumed.extend((0 < table.hit).then_some(table.id)),
+                Some(TiflashRepair::Nothing | TiflashRepair::Unknown) if is_fully_simulated => {}
+                Some(_) | None => {
+                    if table.hit > 0 {
+                        resets.assumed.insert(table.id);
+                    }
+                }
             }
         }
+
         // No forecast knows of the learners that a failed recovery has destroyed already.
         if let Some(earlier) = Progress::facts(snapshot)
             && let Some(release) = steps::upgrade(snapshot, Some(&earlier)).or(snapshot.release())
             && bugs::DEAD_LEARNERS.is_in_release(release)
         {
             let ids = TableIds::of(snapshot);
-            let hit = snapshot.with_ranges().iter().filter(|it| earlier.destroyed.contains(&it.id));
+            let hit = snapshot
+                .with_ranges()
+                .iter()
+                .filter(|region| earlier.destroyed.contains(&region.id));
             resets.assumed.extend(hit.flat_map(|region| ids.of_region(region)));
         }
+
         // An unnamed ID may be a partition of any table that has no learners under its own ID. A
         // Region without keys may belong to any table.
         let is_unnamed = |id: &TableId| !snapshot.table_names.contains_key(id);
         let has_unnamed = resets.simulated.union(&resets.assumed).any(is_unnamed);
         if has_unnamed || 0 < snapshot.without_range {
+            let wanted = snapshot.tiflash_replicas.iter().filter(|(_, count)| **count > 0);
+            let wanted: BTreeSet<TableId> = wanted.map(|(id, _)| *id).collect();
             resets.assumed.extend(wanted.difference(&replicated));
         }
         resets
@@ -72,8 +84,12 @@ fn with_learners(snapshot: &Snapshot) -> BTreeSet<TableId> {
     let ids = TableIds::of(snapshot);
     let is_tiflash = |peer: &Peer| {
         peer.role == PeerRole::Learner
-            && snapshot.stores.get(&peer.store).is_none_or(|it| it.meta.engine == Engine::TiFlash)
+            && snapshot
+                .stores
+                .get(&peer.store)
+                .is_none_or(|store| store.meta.engine == Engine::TiFlash)
     };
-    let regions = snapshot.with_ranges().iter().filter(|it| it.peers.iter().any(is_tiflash));
+    let regions =
+        snapshot.with_ranges().iter().filter(|region| region.peers.iter().any(is_tiflash));
     regions.flat_map(|region| ids.of_region(region)).copied().collect()
 }

@@ -1,5 +1,8 @@
-//! What would happen if something else failed: which store, host or zone, or which two of them,
-//! would cost which tables their majority; and which labels do not fit.
+//! How many more failures a cluster tolerates, and which of its location labels are wrong.
+//!
+//! A *level* divides the stores into *groups* that can fail together: by zone, by host, or each
+//! store alone. For each level, this finds the Regions that would lose their majority with one
+//! group, or with two.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,26 +19,26 @@ use cluster_files::{Snapshot, Store};
 /// documentation, the widest first.
 const LOCATION_LABELS: [&str; 6] = ["region", "zone", "dc", "idc", "rack", "host"];
 
-/// The [`Level::label`] of stores that are grouped by the host in their address.
+/// The [`FailureLevel::label`] of stores that are grouped by the host in their address.
 pub const MACHINE: &str = "machine";
 
-/// Stores that can fail together, and what two groups of them would cost.
+/// One way to group stores that can fail together, and the cost of losing one or two groups.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Level {
     /// The label whose values make the groups, such as `zone`; `None` where each store is one.
     pub label: Option<String>,
+    /// How many groups there are.
     pub groups: usize,
-    /// What the loss of one group would cost, the worst first.
+    /// The groups whose loss costs a majority, the worst first.
     pub one: Vec<Loss>,
-    /// What the loss of two groups would cost beyond that, the worst first.
+    /// The pairs of other groups whose loss costs a majority, the worst first.
     pub two: Vec<Loss>,
 }
 
-/// What the loss of some groups would cost.
+/// The cost of losing some groups.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Loss {
-    /// The groups: values of the label behind those of wider ones, such as `z1/r1`, or ids of
-    /// stores.
+    /// The groups' names: label values from the widest on, such as `z1/r1`, or store IDs.
     pub groups: Vec<String>,
     /// How many Regions would lose their majority.
     pub regions: usize,
@@ -43,7 +46,7 @@ pub struct Loss {
     pub tables: Vec<TableId>,
 }
 
-/// A label that does not fit.
+/// A mistake in the stores' location labels.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Mislabeled {
     /// These stores lack a location label that others have.
@@ -63,22 +66,55 @@ pub enum Mislabeled {
     },
 }
 
-/// The members of Regions that lie on the same stores in the same roles.
+/// All Regions that have the same voters: on the same stores, in the same roles, and down alike.
 struct Pattern<'a> {
+    /// One of those Regions.
     region: &'a Region,
     /// The stores whose voter is down.
     down: Vec<StoreId>,
+    /// How many Regions there are.
     regions: usize,
     tables: BTreeSet<TableId>,
 }
 
-/// What would fail at each level beside the stores that have failed, the widest first and single
-/// stores last.
-pub fn levels(snapshot: &Snapshot, stores: &Recovery) -> Vec<Level> {
+/// The cost of further failures, on top of the stores that the `recovery` counts as failed. The
+/// widest level comes first, and single stores last.
+pub fn levels(snapshot: &Snapshot, recovery: &Recovery) -> Vec<Level> {
+    let patterns = voter_patterns(snapshot);
+
+    // One grouping for each location label.
+    let labels = location_labels(snapshot);
+    let paths = (1..=labels.len()).map(|count| &labels[..count]);
+    let mut groupings: Vec<(Option<String>, BTreeMap<StoreId, String>)> =
+        paths.map(|path| (path.last().cloned(), groups(snapshot, recovery, path))).collect();
+
+    // One by machine, unless a label gives the same groups, and one of single stores.
+    let singles = groups(snapshot, recovery, &[]);
+    let machine = |id: &StoreId| Some((*id, machine(&snapshot.stores[id])?.to_owned()));
+    let machines: BTreeMap<StoreId, String> = singles.keys().filter_map(machine).collect();
+    if groupings.iter().all(|(_, groups)| members(groups) != members(&machines)) {
+        groupings.push((Some(MACHINE.to_owned()), machines));
+    }
+    groupings.push((None, singles));
+
+    let mut levels = Vec::new();
+    for (label, group_by_store) in groupings {
+        let group_count = members(&group_by_store).len();
+        // A label that differs on every store would only repeat the level of single stores.
+        if label.is_none() || group_count < group_by_store.len() {
+            levels.push(level(label, group_count, &group_by_store, recovery, &patterns));
+        }
+    }
+    levels
+}
+
+/// Groups the Regions by their voters, so that each combination is examined only once.
+fn voter_patterns(snapshot: &Snapshot) -> Vec<Pattern<'_>> {
     // A dead store that is assumed to return brings its peers back.
     let unheard = snapshot.unheard();
     let is_down =
         |peer: &Peer| snapshot.down_peers.contains(&peer.id) && !unheard.contains(&peer.store);
+
     let mut patterns: BTreeMap<Vec<(StoreId, PeerRole, bool)>, Pattern<'_>> = BTreeMap::new();
     for region in &snapshot.regions {
         let mut voters: Vec<(StoreId, PeerRole, bool)> = region
@@ -88,31 +124,14 @@ pub fn levels(snapshot: &Snapshot, stores: &Recovery) -> Vec<Level> {
             .map(|peer| (peer.store, peer.role, is_down(peer)))
             .collect();
         voters.order();
+
         let down = voters.iter().filter(|(.., down)| *down).map(|(store, ..)| *store).collect();
         let new = || Pattern { region, down, regions: 0, tables: BTreeSet::new() };
         let pattern = patterns.entry(voters).or_insert_with(new);
         pattern.regions += 1;
         pattern.tables.extend(snapshot.table_of(&region.start));
     }
-    let patterns: Vec<Pattern<'_>> = patterns.into_values().collect();
-    let labels = location_labels(snapshot);
-    let paths = (1..=labels.len()).map(|count| &labels[..count]);
-    let mut groupings: Vec<(Option<String>, BTreeMap<StoreId, String>)> =
-        paths.map(|path| (path.last().cloned(), groups(snapshot, stores, path))).collect();
-    let singles = groups(snapshot, stores, &[]);
-    let machine = |id: &StoreId| Some((*id, machine(&snapshot.stores[id])?.to_owned()));
-    let machines: BTreeMap<StoreId, String> = singles.keys().filter_map(machine).collect();
-    if groupings.iter().all(|(_, groups)| members(groups) != members(&machines)) {
-        groupings.push((Some(MACHINE.to_owned()), machines));
-    }
-    groupings.push((None, singles));
-    let levels = groupings.into_iter().filter_map(|(label, groups)| {
-        let count = members(&groups).len();
-        // A label that is another on each store says what the stores say themselves.
-        let is_told = label.is_none() || count < groups.len();
-        is_told.then(|| level(label, count, &groups, stores, &patterns))
-    });
-    levels.collect()
+    patterns.into_values().collect()
 }
 
 /// The host in a store's address.
@@ -120,7 +139,7 @@ fn machine(store: &Store) -> Option<&str> {
     store.meta.address.rsplit_once(':').map(|(host, _)| host)
 }
 
-/// The stores of each group, whatever it is called.
+/// The stores of each group without the groups' names, so that groupings can be compared.
 fn members(groups: &BTreeMap<StoreId, String>) -> BTreeSet<Vec<StoreId>> {
     let mut members: BTreeMap<&str, Vec<StoreId>> = BTreeMap::new();
     for (store, group) in groups {
@@ -129,74 +148,93 @@ fn members(groups: &BTreeMap<StoreId, String>) -> BTreeSet<Vec<StoreId>> {
     members.into_values().collect()
 }
 
-/// The group of each living TiKV store: only they have voters. Stores are in one group if they have
-/// the same values of all these labels: rack `r1` of another zone is another rack.
-/// PD: `CompareLocation`.
-fn groups(snapshot: &Snapshot, stores: &Recovery, path: &[String]) -> BTreeMap<StoreId, String> {
-    let living = snapshot.stores.iter().filter(|(id, store)| {
+/// Names the group of each live TiKV store; only they have voters. Stores share a group if they
+/// agree in all labels of `path`: rack `r1` of another zone is another rack. With an empty `path`,
+/// each store is its own group. PD: `CompareLocation`.
+fn groups(snapshot: &Snapshot, recovery: &Recovery, path: &[String]) -> BTreeMap<StoreId, String> {
+    let mut groups = BTreeMap::new();
+    for (&id, store) in &snapshot.stores {
         let is_tombstone = store.status == Some(StoreStatus::Tombstone);
-        store.meta.engine == Engine::TiKv && !is_tombstone && stores.is_alive(**id)
-    });
-    let groups = living.filter_map(|(id, store)| {
-        let Some(label) = path.last() else { return Some((*id, id.to_string())) };
-        let values = path.iter().map(|label| store.meta.label(label));
-        let values: Vec<&str> = values.filter(|value| !value.is_empty()).collect();
-        (!store.meta.label(label).is_empty()).then(|| (*id, values.join("/")))
-    });
-    groups.collect()
+        if store.meta.engine != Engine::TiKv || is_tombstone || !recovery.is_alive(id) {
+            continue;
+        }
+        let Some(narrowest) = path.last() else {
+            groups.insert(id, id.to_string());
+            continue;
+        };
+        if !store.meta.label(narrowest).is_empty() {
+            let values = path.iter().map(|label| store.meta.label(label));
+            let values: Vec<&str> = values.filter(|value| !value.is_empty()).collect();
+            groups.insert(id, values.join("/"));
+        }
+    }
+    groups
 }
 
+/// Finds the Regions that lose their majority with each group, and with each pair of groups.
 fn level(
     label: Option<String>,
-    count: usize,
+    group_count: usize,
     groups: &BTreeMap<StoreId, String>,
-    stores: &Recovery,
+    recovery: &Recovery,
     patterns: &[Pattern<'_>],
 ) -> Level {
-    let (mut one, mut two) = (BTreeMap::new(), BTreeMap::new());
+    let mut one = BTreeMap::new();
+    let mut two = BTreeMap::new();
     for pattern in patterns {
-        let loses = |lost: &[&String]| {
-            let is_dead = |store| match groups.get(&store) {
-                _ if pattern.down.contains(&store) => true,
-                Some(group) => lost.contains(&group),
-                None => !stores.is_alive(store),
+        let loses_majority = |lost: &[&String]| {
+            let is_dead = |store| {
+                pattern.down.contains(&store)
+                    || match groups.get(&store) {
+                        Some(group) => lost.contains(&group),
+                        None => !recovery.is_alive(store),
+                    }
             };
             let (_, shortages) = quorum::standing(pattern.region, is_dead);
             !shortages.is_empty()
         };
-        if loses(&[]) {
+        // Regions without a majority have nothing more to lose.
+        if loses_majority(&[]) {
             continue;
         }
-        let members = pattern.region.peers.iter();
-        let mut of_members: Vec<&String> =
-            members.filter_map(|peer| groups.get(&peer.store)).collect();
-        // Shorter ones first, so that ids stand in their order.
-        of_members.order_by_key(|group| (group.len(), *group));
-        of_members.dedup();
+
+        let peers = pattern.region.peers.iter();
+        let mut region_groups: Vec<&String> =
+            peers.filter_map(|peer| groups.get(&peer.store)).collect();
+        // Shorter names first, so that store IDs are in numeric order.
+        region_groups.order_by_key(|group| (group.len(), *group));
+        region_groups.dedup();
+
         let (fatal, others): (Vec<&String>, Vec<&String>) =
-            of_members.into_iter().partition(|group| loses(&[group]));
+            region_groups.into_iter().partition(|group| loses_majority(&[group]));
         for group in fatal {
             add(&mut one, vec![group], pattern);
         }
-        for (at, first) in others.iter().enumerate() {
-            for second in &others[at + 1..] {
-                if loses(&[first, second]) {
+        for (index, first) in others.iter().enumerate() {
+            for second in &others[index + 1..] {
+                if loses_majority(&[first, second]) {
                     add(&mut two, vec![first, second], pattern);
                 }
             }
         }
     }
-    Level { label, groups: count, one: worst_first(one), two: worst_first(two) }
+    Level { label, groups: group_count, one: worst_first(one), two: worst_first(two) }
 }
 
-fn add<'a>(losses: &mut BTreeMap<Vec<&'a String>, Loss>, lost: Vec<&'a String>, of: &Pattern<'_>) {
+/// Adds the Regions of a `pattern` to the cost of losing the groups `lost`.
+fn add<'a>(
+    losses: &mut BTreeMap<Vec<&'a String>, Loss>,
+    lost: Vec<&'a String>,
+    pattern: &Pattern<'_>,
+) {
     let groups = lost.iter().map(|group| (*group).clone()).collect();
     let new = Loss { groups, regions: 0, tables: Vec::new() };
     let loss = losses.entry(lost).or_insert(new);
-    loss.regions += of.regions;
-    loss.tables.extend(&of.tables);
+    loss.regions += pattern.regions;
+    loss.tables.extend(&pattern.tables);
 }
 
+/// Sorts the losses by their number of Regions, descending, and lists each of their tables once.
 fn worst_first(losses: BTreeMap<Vec<&String>, Loss>) -> Vec<Loss> {
     let mut losses: Vec<Loss> = losses.into_values().collect();
     for loss in &mut losses {
@@ -207,7 +245,8 @@ fn worst_first(losses: BTreeMap<Vec<&String>, Loss>) -> Vec<Loss> {
     losses
 }
 
-/// The labels that tell where a store is, the widest first, as far as any store has them.
+/// The location labels that some store has, the widest first. They are taken from the placement
+/// rules, or else from the usual names.
 fn location_labels(snapshot: &Snapshot) -> Vec<String> {
     let mut labels: Vec<String> = Vec::new();
     for label in snapshot.rules.iter().flat_map(|rule| &rule.location_labels) {
@@ -219,15 +258,16 @@ fn location_labels(snapshot: &Snapshot) -> Vec<String> {
         labels = LOCATION_LABELS.map(str::to_owned).into();
     }
     let is_used =
-        |label: &String| snapshot.stores.values().any(|s| !s.meta.label(label).is_empty());
+        |label: &String| snapshot.stores.values().any(|store| !store.meta.label(label).is_empty());
     labels.retain(is_used);
     labels
 }
 
+/// Finds the TiKV stores that lack a location label, or share a machine but differ in one.
 pub fn mislabeled(snapshot: &Snapshot) -> Vec<Mislabeled> {
     let is_tikv = |store: &&Store| {
         store.meta.engine == Engine::TiKv
-            && store.status.is_some_and(|it| it != StoreStatus::Tombstone)
+            && store.status.is_some_and(|status| status != StoreStatus::Tombstone)
     };
     let stores = || snapshot.stores.values().filter(is_tikv);
     let mut machines: BTreeMap<&str, Vec<&Store>> = BTreeMap::new();
@@ -236,25 +276,26 @@ pub fn mislabeled(snapshot: &Snapshot) -> Vec<Mislabeled> {
             machines.entry(machine).or_default().push(store);
         }
     }
-    let mut found = Vec::new();
+
+    let mut mistakes = Vec::new();
     for label in location_labels(snapshot) {
-        let without = stores().filter(|store| store.meta.label(&label).is_empty());
-        let without: Vec<StoreId> = without.map(|store| store.meta.id).collect();
-        if !without.is_empty() {
-            found.push(Mislabeled::Missing { label: label.clone(), stores: without });
+        let unlabeled = stores().filter(|store| store.meta.label(&label).is_empty());
+        let unlabeled: Vec<StoreId> = unlabeled.map(|store| store.meta.id).collect();
+        if !unlabeled.is_empty() {
+            mistakes.push(Mislabeled::Missing { label: label.clone(), stores: unlabeled });
         }
         for (machine, stores) in &machines {
             let values: BTreeSet<&str> = stores
                 .iter()
                 .map(|store| store.meta.label(&label))
-                .filter(|v| !v.is_empty())
+                .filter(|value| !value.is_empty())
                 .collect();
             if 1 < values.len() {
                 let stores = stores.iter().map(|store| store.meta.id).collect();
                 let machine = (*machine).to_owned();
-                found.push(Mislabeled::OneMachine { label: label.clone(), machine, stores });
+                mistakes.push(Mislabeled::OneMachine { label: label.clone(), machine, stores });
             }
         }
     }
-    found
+    mistakes
 }

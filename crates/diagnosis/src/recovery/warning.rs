@@ -1,4 +1,5 @@
-//! What to know before the planned recovery: its obstacles, and what makes it worse.
+//! The warnings that an operator must read before the unsafe recovery of a plan: its *obstacles*,
+//! which rule it out, and the circumstances that make it worse or uncertain.
 
 use text::{Lang, list, text};
 
@@ -27,23 +28,24 @@ pub enum Warning {
     Tombstones(Vec<StoreId>),
     /// These Offline stores are silent or marked as destroyed, and count as failed by default.
     SilentOffline(Vec<StoreId>),
-    /// These stores may be able to register again. See [`Plan::may_return`].
+    /// These stores may be able to register again. See [`FailurePlan::may_return`].
     MayReturn(Vec<StoreId>),
     /// The running stores take a store without a record for a Tombstone (tikv#19980).
     RestartAfterReturn,
-    /// These Regions may be unavailable despite their majority. See [`Plan::without_leader`].
+    /// These Regions may be unavailable despite their majority. See
+    /// [`FailurePlan::without_leader`].
     NoLeader(Vec<RegionId>),
-    /// These IDs are hit and are not among the names that were given.
+    /// These affected tables have no name in the files.
     Unnamed(Vec<TableId>),
     /// These stores are being taken offline and are alive. After a recovery PD may take them for
     /// empty and mark them as Tombstone. See `docs/findings/live-store-tombstone.md`.
     Offline(Vec<StoreId>),
-    /// PD may choose a witness as the leader of these Regions. See [`Plan::with_witness`].
+    /// PD may choose a witness as the leader of these Regions. See [`FailurePlan::with_witness`].
     WithWitness(Vec<RegionId>),
     /// These Regions may have lost their majority without a failed store. See
-    /// [`Plan::majority_in_doubt`].
+    /// [`FailurePlan::majority_in_doubt`].
     MajorityInDoubt(Vec<RegionId>),
-    /// What is left of these Regions may lack data. See [`Plan::data_in_doubt`].
+    /// The surviving replicas of these Regions may lack data. See [`FailurePlan::data_in_doubt`].
     DataInDoubt(Vec<RegionId>),
     /// So many Regions outside tables have no replica left that can lead.
     OutsideEmptied(usize),
@@ -54,65 +56,58 @@ pub enum Warning {
 }
 
 impl Warning {
-    /// Everything to say about a plan, the obstacles first.
+    /// All warnings about a plan, the obstacles first.
     pub fn all(snapshot: &Snapshot, plan: &Plan) -> Vec<Warning> {
-        let (mut silent, mut offline) = (Vec::new(), Vec::new());
-        for (id, store) in &snapshot.stores {
-            let (has_failed, is_heard) = (plan.failed.contains(id), snapshot.is_heard(store));
-            if store.status == Some(StoreStatus::Offline) {
-                let is_dead = is_heard == Some(false) || is_heard.is_none() && store.is_destroyed;
-                silent.extend((has_failed && is_dead && !plan.is_explicit).then_some(*id));
-                let is_alive = is_heard == Some(true) && !store.is_destroyed;
-                offline.extend((!has_failed && is_alive).then_some(*id));
-            }
+        let mut warnings: Vec<Warning> =
+            plan.recovery.obstacles.iter().cloned().map(Warning::Obstacle).collect();
+
+        // Regions. Lost metadata is an obstacle, which says more than this count.
+        if plan.outside_tables.emptied > 0 && !plan.loses_metadata {
+            warnings.push(Warning::OutsideEmptied(plan.outside_tables.emptied));
         }
-        let has_record = |store: &StoreId| snapshot.stores.contains_key(store);
-        let unrecorded =
-            plan.failed.iter().filter(|it| !snapshot.stores.is_empty() && !has_record(it));
-        let tombstones = plan.gone.iter().copied().filter(has_record).collect();
-        let outside =
-            Some(plan.outside_tables.emptied).filter(|it| *it > 0 && !plan.loses_metadata);
+        warn_if_any(&mut warnings, Warning::WithWitness, &plan.with_witness);
+        warn_if_any(&mut warnings, Warning::MajorityInDoubt, &plan.majority_in_doubt);
+        warn_if_any(&mut warnings, Warning::DataInDoubt, &plan.data_in_doubt);
+        warn_if_any(&mut warnings, Warning::NoLeader, &plan.without_leader);
+
+        add_store_warnings(&mut warnings, snapshot, plan);
+
+        // Bringing stores back.
+        match plan.bring_back.without_set {
+            Some(WithoutSet::Beyond { regions }) => warnings.push(Warning::BeyondReturn(regions)),
+            Some(WithoutSet::TooMany) => warnings.push(Warning::SearchStopped),
+            None => {}
+        }
         let may_blacklist =
             snapshot.release().is_none() || bugs::BLACKLIST.if_in(snapshot).is_some();
-        // Without any name, the plan's next command asks for them.
-        let unnamed = some(plan.unnamed(snapshot)).filter(|_| !snapshot.table_names.is_empty());
-        let others = [
-            outside.map(Warning::OutsideEmptied),
-            some(plan.with_witness.clone()).map(Warning::WithWitness),
-            some(plan.majority_in_doubt.clone()).map(Warning::MajorityInDoubt),
-            some(plan.data_in_doubt.clone()).map(Warning::DataInDoubt),
-            some(plan.without_leader.clone()).map(Warning::NoLeader),
-            some(plan.assumed_to_return.clone()).map(Warning::NotNamed),
-            some(unrecorded.copied().collect()).map(Warning::NoRecord),
-            some(plan.may_return.clone()).map(Warning::MayReturn),
-            some(silent).map(Warning::SilentOffline),
-            some(tombstones).map(Warning::Tombstones),
-            some(offline).map(Warning::Offline),
-            plan.bring_back.without_set.map(|reason| match reason {
-                WithoutSet::Beyond { regions } => Warning::BeyondReturn(regions),
-                WithoutSet::TooMany => Warning::SearchStopped,
-            }),
-            (may_blacklist && !plan.may_return.is_empty()).then_some(Warning::RestartAfterReturn),
-            unnamed.map(Warning::Unnamed),
-        ];
-        let obstacles = plan.recovery.obstacles.iter().cloned().map(Warning::Obstacle);
-        obstacles.chain(others.into_iter().flatten()).collect()
+        if may_blacklist && !plan.may_return.is_empty() {
+            warnings.push(Warning::RestartAfterReturn);
+        }
+
+        // If no table has a name, the plan's next command asks for the names instead.
+        if !snapshot.table_names.is_empty() {
+            warn_if_any(&mut warnings, Warning::Unnamed, &plan.unnamed(snapshot));
+        }
+        warnings
     }
 
     /// The reasons why no recovery command is given although Regions have lost their majority.
     pub fn against_recovery(plan: &Plan) -> Vec<Warning> {
-        let obstacles = plan.recovery.obstacles.iter().filter(|_| plan.regions.lost() > 0);
-        obstacles.cloned().map(Warning::Obstacle).collect()
+        if plan.regions.lost() == 0 {
+            return Vec::new();
+        }
+        plan.recovery.obstacles.iter().cloned().map(Warning::Obstacle).collect()
     }
 
-    /// Whether a store or peer may be dead without counting as failed, be it that a number was
-    /// mistyped.
+    /// Whether a store or peer may be dead without counting as failed, if only because a store ID
+    /// was mistyped.
     pub fn hides_harm(&self) -> bool {
         use Warning::{MajorityInDoubt, NoLeader, NoRecord, SilentOffline};
         matches!(self, SilentOffline(_) | NoRecord(_) | MajorityInDoubt(_) | NoLeader(_))
             || matches!(self, Warning::Obstacle(obstacle) if obstacle.is_doubt())
     }
 
+    /// The sentence that the operator reads.
     pub fn text(&self, lang: Lang) -> String {
         match self {
             Warning::Obstacle(reason) => obstacle(reason, lang),
@@ -152,6 +147,44 @@ impl Warning {
     }
 }
 
-fn some<T>(items: Vec<T>) -> Option<Vec<T>> {
-    (!items.is_empty()).then_some(items)
+/// Adds the warnings about stores that the plan may count wrongly, or that the recovery endangers.
+fn add_store_warnings(warnings: &mut Vec<Warning>, snapshot: &Snapshot, plan: &Plan) {
+    let has_record = |store: &StoreId| snapshot.stores.contains_key(store);
+    warn_if_any(warnings, Warning::NotNamed, &plan.assumed_to_return);
+    if !snapshot.stores.is_empty() {
+        let unrecorded: Vec<StoreId> =
+            plan.failed.iter().copied().filter(|id| !has_record(id)).collect();
+        warn_if_any(warnings, Warning::NoRecord, &unrecorded);
+    }
+    warn_if_any(warnings, Warning::MayReturn, &plan.may_return);
+
+    // PD shows an Offline store as Offline whether it is dead or alive.
+    let mut dead_offline = Vec::new();
+    let mut live_offline = Vec::new();
+    for (&id, store) in &snapshot.stores {
+        if store.status != Some(StoreStatus::Offline) {
+            continue;
+        }
+        let has_failed = plan.failed.contains(&id);
+        let is_heard = snapshot.is_heard(store);
+        let is_dead = is_heard == Some(false) || is_heard.is_none() && store.is_destroyed;
+        if has_failed && is_dead && !plan.is_explicit {
+            dead_offline.push(id);
+        }
+        if !has_failed && is_heard == Some(true) && !store.is_destroyed {
+            live_offline.push(id);
+        }
+    }
+
+    let tombstones: Vec<StoreId> = plan.gone.iter().copied().filter(has_record).collect();
+    warn_if_any(warnings, Warning::SilentOffline, &dead_offline);
+    warn_if_any(warnings, Warning::Tombstones, &tombstones);
+    warn_if_any(warnings, Warning::Offline, &live_offline);
+}
+
+/// Adds a `warning` about the `ids`, unless there are none.
+fn warn_if_any<T: Copy>(warnings: &mut Vec<Warning>, warning: fn(Vec<T>) -> Warning, ids: &[T]) {
+    if !ids.is_empty() {
+        warnings.push(warning(ids.to_vec()));
+    }
 }

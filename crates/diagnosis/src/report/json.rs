@@ -17,14 +17,18 @@ use crate::findings::{Cure, Finding, Prognosis};
 
 const FORMAT: u32 = 1;
 
-/// The report, with the answer about a command if one was asked for.
-pub fn diagnosis(report: &Report<'_>, gate: Option<&Gate>) -> Value {
-    let unchecked = report.unchecked.iter().map(|it| {
-        json!({"subject": it.subject.name(), "essential": it.is_essential, "command": it.command()})
+/// The report as JSON, with the `safety` of a command if `--before` asked for it.
+pub fn diagnosis(report: &Report<'_>, safety: Option<&Gate>) -> Value {
+    let unchecked = report.unchecked.iter().map(|unchecked| {
+        json!({
+            "subject": unchecked.subject.name(),
+            "essential": unchecked.is_essential,
+            "command": unchecked.command(),
+        })
     });
     let versions = report.input.stores.values().map(|store| store.version.as_str());
     let versions = BTreeSet::from_iter(versions.filter(|version| !version.is_empty()));
-    let mut all = json!({
+    let mut output = json!({
         "format": FORMAT,
         "verdict": report.health.name(),
         "summary": report.headline(),
@@ -41,8 +45,9 @@ pub fn diagnosis(report: &Report<'_>, gate: Option<&Gate>) -> Value {
             "problems": report.problems,
         },
     });
-    if let Some(motion) = &report.motion {
-        let changes = motion.changes.iter().map(|change| {
+
+    if let Some(diff) = &report.motion {
+        let changes = diff.changes.iter().map(|change| {
             let left_s = if let Pace::Moving(ms) = change.pace { Some(ms / 1_000) } else { None };
             json!({
                 "kind": change.kind.name(),
@@ -52,11 +57,12 @@ pub fn diagnosis(report: &Report<'_>, gate: Option<&Gate>) -> Value {
                 "text": change.text,
             })
         });
-        let (seconds, changes) = (motion.elapsed_ms / 1_000, Value::from_iter(changes));
-        all["motion"] = json!({"seconds": seconds, "changes": changes});
+        output["motion"] =
+            json!({"seconds": diff.elapsed_ms / 1_000, "changes": Value::from_iter(changes)});
     }
-    if let Some(gate) = gate {
-        let reasons = gate.reasons.iter().map(|reason| {
+
+    if let Some(safety) = safety {
+        let reasons = safety.reasons.iter().map(|reason| {
             json!({
                 "answer": reason.safety.name(),
                 "text": reason.text,
@@ -65,21 +71,24 @@ pub fn diagnosis(report: &Report<'_>, gate: Option<&Gate>) -> Value {
                 "tables": reason.tables,
             })
         });
-        let (answer, reasons) = (gate.safety.name(), Value::from_iter(reasons));
-        all["before"] = json!({"command": gate.command, "answer": answer, "reasons": reasons});
+        output["before"] = json!({
+            "command": safety.command,
+            "answer": safety.safety.name(),
+            "reasons": Value::from_iter(reasons),
+        });
     }
-    all
+    output
 }
 
 pub(crate) fn findings(report: &Report<'_>) -> Value {
-    report.findings.iter().map(|it| finding(it, report)).collect()
+    report.findings.iter().map(|each| finding(each, report)).collect()
 }
 
 fn finding(finding: &Finding, report: &Report<'_>) -> Value {
     let lang = report.lang;
-    // A script may run these, so they never give up a store.
-    let first = finding.cures.first().filter(|cure| cure.gives_up.is_empty());
-    let commands = first.iter().flat_map(|cure| &cure.steps).map(PlannedCommand::command);
+    // Scripts may run `commands` unseen, so it never holds a cure that gives up a store.
+    let harmless_cure = finding.cures.first().filter(|cure| cure.gives_up.is_empty());
+    let commands = harmless_cure.iter().flat_map(|cure| &cure.steps).map(PlannedCommand::command);
     json!({
         "code": finding.code.name(),
         "severity": finding.code.severity().name(),
@@ -98,7 +107,7 @@ fn finding(finding: &Finding, report: &Report<'_>) -> Value {
             Prognosis::Unknown => None,
         },
         "commands": Value::from_iter(commands.filter(|command| !command.is_empty())),
-        "cures": Value::from_iter(finding.cures.iter().map(|it| cure(it, lang))),
+        "cures": Value::from_iter(finding.cures.iter().map(|each| cure(each, lang))),
         "fixed_in": finding.fixed_in,
         "fix": finding.fix,
         "incident": finding.incident,

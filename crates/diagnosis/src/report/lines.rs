@@ -1,4 +1,5 @@
-//! The diagnosis and the recovery plan as lines of text, for a terminal or a ticket.
+//! The diagnosis, the recovery plan and the safety verdict as lines of text, for a terminal or a
+//! ticket. A *cure* is a list of steps that ends a finding.
 
 use std::fmt;
 
@@ -31,13 +32,15 @@ pub struct Line {
     pub text: String,
 }
 
+/// How a line is printed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Style {
     /// It stands out.
     Heading,
     /// It is wrapped to the width of the screen.
     Prose,
-    /// It is prose, with a heading in its indentation. That is empty below a section's first line.
+    /// It is prose with a heading in its indentation. The heading is empty after a section's first
+    /// line.
     Beside { heading: String },
     /// It is there to be copied, and never wrapped.
     Command,
@@ -61,11 +64,13 @@ impl fmt::Display for Line {
 }
 
 #[derive(Default)]
-struct Lines(Vec<Line>);
+struct Lines {
+    lines: Vec<Line>,
+}
 
 impl Lines {
     fn add(&mut self, indent: usize, style: Style, text: impl Into<String>) {
-        self.0.push(Line { indent, style, text: text.into() });
+        self.lines.push(Line { indent, style, text: text.into() });
     }
 
     fn heading(&mut self, text: impl Into<String>) {
@@ -73,17 +78,24 @@ impl Lines {
         self.add(0, Style::Heading, text);
     }
 
+    fn bullet(&mut self, indent: usize, text: &str) {
+        self.add(indent, Style::Prose, format!("- {text}"));
+    }
+
     fn labeled(&mut self, label: &str, text: &str) {
         self.add(2, Style::Prose, format!("{label}: {text}"));
     }
 
+    /// Adds a label with its only item on the same line, or with several items as bullets.
     fn list(&mut self, label: &str, items: &[String]) {
         match items {
             [] => {}
             [only] => self.labeled(label, only),
             _ => {
                 self.add(2, Style::Prose, format!("{label}:"));
-                items.iter().for_each(|item| self.add(4, Style::Prose, format!("- {item}")));
+                for item in items {
+                    self.bullet(4, item);
+                }
             }
         }
     }
@@ -94,45 +106,60 @@ pub fn diagnosis(report: &Report<'_>) -> Vec<Line> {
     let lang = report.lang;
     let mut lines = Lines::default();
     lines.add(0, Style::Heading, report.headline());
-    let read = [report.origin(), sheet::read(report.input, &report.plan, lang)].concat();
-    lines.add(0, Style::Prose, read.join(" · "));
+    let sources = [report.origin(), sheet::read(report.input, &report.plan, lang)].concat();
+    lines.add(0, Style::Prose, sources.join(" · "));
     if report.keeps_majorities() {
         lines.add(0, Style::Prose, text!(lang, "diagnosis-has-majority"));
     }
     if report.health == Health::Healthy {
-        sheet::tolerance(report).into_iter().for_each(|line| lines.add(0, Style::Prose, line));
+        for line in sheet::tolerance(report) {
+            lines.add(0, Style::Prose, line);
+        }
     }
     add_summary(&mut lines, report);
     add_next_step(&mut lines, report);
-    if let Some(motion) = &report.motion {
-        lines.heading(text!(lang, "motion-heading", time = roughly(motion.elapsed_ms)));
-        motion.changes.iter().for_each(|it| lines.add(2, Style::Prose, format!("- {}", it.text)));
-        if motion.changes.is_empty() {
+
+    if let Some(diff) = &report.motion {
+        lines.heading(text!(lang, "motion-heading", time = roughly(diff.elapsed_ms)));
+        for change in &diff.changes {
+            lines.bullet(2, &change.text);
+        }
+        if diff.changes.is_empty() {
             lines.add(2, Style::Prose, text!(lang, "motion-nothing"));
         }
     }
-    lines.0.extend(findings(report));
+
+    lines.lines.extend(findings(report));
+    add_missing_input(&mut lines, report);
+    lines.lines
+}
+
+/// Lists the problems with the files, and the subjects that they do not cover, each with the
+/// command that would.
+fn add_missing_input(lines: &mut Lines, report: &Report<'_>) {
+    let lang = report.lang;
     if !report.problems.is_empty() {
         lines.heading(text!(lang, "diagnosis-problems"));
-        report.problems.iter().for_each(|it| lines.add(2, Style::Prose, format!("- {it}")));
     }
+    for problem in &report.problems {
+        lines.bullet(2, problem);
+    }
+
     if !report.unchecked.is_empty() {
         lines.heading(text!(lang, "diagnosis-unchecked"));
     }
     for unchecked in &report.unchecked {
-        let needed =
-            unchecked.is_essential.then(|| format!(" ({})", text!(lang, "diagnosis-needed")));
-        lines.add(
-            2,
-            Style::Prose,
-            format!("- {}{}", unchecked.text(lang), needed.unwrap_or_default()),
-        );
+        let mut subject = unchecked.text(lang).to_owned();
+        if unchecked.is_essential {
+            subject = format!("{subject} ({})", text!(lang, "diagnosis-needed"));
+        }
+        lines.bullet(2, &subject);
         lines.add(6, Style::Command, unchecked.command());
     }
-    lines.0
 }
 
-/// The first screen: a line for each fault, consequences below their cause.
+/// Adds the overview at the top: a line for each fault, with consequences indented below their
+/// cause.
 fn add_summary(lines: &mut Lines, report: &Report<'_>) {
     let lang = report.lang;
     if report.faults().next().is_some() {
@@ -162,26 +189,33 @@ fn add_summary(lines: &mut Lines, report: &Report<'_>) {
     }
 }
 
-/// The first step of the first cure, with the finding that it is for.
+/// Adds the most urgent thing to do: the first step of the first cure that gives up no store.
 fn add_next_step(lines: &mut Lines, report: &Report<'_>) {
     let lang = report.lang;
     let errors = report.findings.iter().filter(|finding| finding.code == Code::ToolError);
     let findings = report.faults().chain(errors).filter(|finding| !report.is_muted(finding));
     let cures = findings.filter_map(|finding| Some((finding, finding.cures.first()?)));
 
-    // No command that gives up stores stands on the first screen.
+    // A command that gives up stores is never printed at the top; only a pointer to it is.
     let mut harmless = cures.clone().filter(|(_, cure)| cure.gives_up.is_empty());
     let Some((finding, cure)) = harmless.next() else {
         if let Some((finding, cure)) = cures.clone().next() {
-            let (stores, code) = (list(lang, &cure.gives_up), finding.code.name());
+            let stores = list(lang, &cure.gives_up);
+            let code = finding.code.name();
             lines.add(2, Style::Prose, text!(lang, "diagnosis-next-if-lost", stores, code));
         }
         return;
     };
+
     let step = &cure.steps[0];
-    let (finding, note) = (finding.summary(lang), step.instruction(lang));
-    lines.add(2, Style::Prose, text!(lang, "diagnosis-next", finding, note));
-    // The first statement of a reset must not stand without the rest.
+    let note = step.instruction(lang);
+    lines.add(
+        2,
+        Style::Prose,
+        text!(lang, "diagnosis-next", finding = finding.summary(lang), note),
+    );
+    // SQL is not shown here: the first statement of a TiFlash reset must not be run without the
+    // rest.
     if step.tool() == Tool::Shell {
         lines.add(6, Style::Command, step.command());
     }
@@ -199,35 +233,45 @@ fn add_next_step(lines: &mut Lines, report: &Report<'_>) {
 /// The findings, each after an empty line.
 pub fn findings(report: &Report<'_>) -> Vec<Line> {
     let mut lines = Lines::default();
-    report.findings.iter().for_each(|finding| add_finding(&mut lines, finding, report.lang));
-    lines.0
+    for finding in &report.findings {
+        add_finding(&mut lines, finding, report.lang);
+    }
+    lines.lines
 }
 
 /// The recovery plan. The commands come last, so that their risks are read first.
 pub fn plan(report: &Report<'_>) -> Vec<Line> {
-    let (sheet, lang) = (Sheet::of(report), report.lang);
+    let lang = report.lang;
+    let plan_report = Sheet::of(report);
     let mut lines = Lines::default();
-    let column = sheet.facts.iter().map(|fact| fact.heading.width()).max().unwrap_or(0) + 2;
-    for Section { heading, lines: entries } in &sheet.facts {
-        for (at, entry) in entries.iter().enumerate() {
-            let heading = if at == 0 { heading.clone() } else { String::new() };
+
+    // The opening facts are a table, with their headings in the left column.
+    let column = plan_report.facts.iter().map(|fact| fact.heading.width()).max().unwrap_or(0) + 2;
+    for Section { heading, lines: entries } in &plan_report.facts {
+        for (index, entry) in entries.iter().enumerate() {
+            let heading = if index == 0 { heading.clone() } else { String::new() };
             lines.add(column, Style::Beside { heading }, entry.folded(lang));
         }
     }
-    for Section { heading, lines: entries } in sheet.sections.iter().chain(&sheet.afterwards) {
+
+    for Section { heading, lines: entries } in
+        plan_report.sections.iter().chain(&plan_report.afterwards)
+    {
         lines.heading(heading);
         for entry in entries {
             let indent = if entry.text.is_empty() { 0 } else { 2 };
             lines.add(indent, Style::Prose, entry.folded(lang));
         }
     }
-    if !sheet.commands.is_empty() {
-        lines.heading(sheet.commands_heading);
+
+    // Commands that must not be pasted with the others are commented out.
+    if !plan_report.commands.is_empty() {
+        lines.heading(plan_report.commands_heading);
     }
-    if sheet.commands.iter().any(|command| command.is_held) {
+    if plan_report.commands.iter().any(|command| command.is_held) {
         lines.add(2, Style::Comment, lang.text("commands-wait"));
     }
-    for ListedCommand { command, note, is_held } in sheet.commands {
+    for ListedCommand { command, note, is_held } in plan_report.commands {
         if command.is_empty() {
             lines.add(2, Style::Comment, note);
             continue;
@@ -235,36 +279,42 @@ pub fn plan(report: &Report<'_>) -> Vec<Line> {
         let command = if is_held { format!("# {command}") } else { command };
         lines.add(2, Style::CommandWith { note }, command);
     }
-    lines.0
+    lines.lines
 }
 
-/// The answer about a command, with its reasons.
-pub fn gate(gate: &Gate, report: &Report<'_>) -> Vec<Line> {
+/// Whether a command is safe, with the reasons, followed by the cluster's health.
+pub fn verdict(verdict: &Gate, report: &Report<'_>) -> Vec<Line> {
     let lang = report.lang;
     let mut lines = Lines::default();
-    lines.add(0, Style::Heading, gate.headline(lang));
-    for reason in &gate.reasons {
-        lines.add(2, Style::Prose, format!("- {}", reason.text));
+    lines.add(0, Style::Heading, verdict.headline(lang));
+    for reason in &verdict.reasons {
+        lines.bullet(2, &reason.text);
         if !reason.tables.is_empty() {
             let tables = list(lang, &reason.tables);
             lines.add(4, Style::Prose, format!("{}: {tables}", text!(lang, "diagnosis-tables")));
         }
     }
-    report.problems.iter().for_each(|it| lines.add(2, Style::Prose, format!("- {it}")));
+    for problem in &report.problems {
+        lines.bullet(2, problem);
+    }
+
     lines.add(0, Style::Prose, "");
     lines.add(0, Style::Prose, report.headline());
-    if let origin @ [_, ..] = &report.origin()[..] {
+    let origin = report.origin();
+    if !origin.is_empty() {
         lines.add(0, Style::Prose, origin.join(" · "));
     }
-    lines.0
+    lines.lines
 }
 
+/// Adds one finding in full: what it affects, its evidence and causes, and its cures.
 fn add_finding(lines: &mut Lines, finding: &Finding, lang: Lang) {
     let Finding { code, stores, regions, tables, .. } = finding;
     let is_note = code.severity() == Severity::Note;
     let note = if is_note { format!("{}: ", text!(lang, "severity-note")) } else { String::new() };
     lines.heading(format!("[{}] {note}{}", code.name(), finding.summary(lang)));
     lines.add(2, Style::Prose, meaning(*code, lang));
+
     if !stores.is_empty() {
         lines.labeled(lang.text("diagnosis-stores"), &list(lang, stores));
     }
@@ -277,6 +327,7 @@ fn add_finding(lines: &mut Lines, finding: &Finding, lang: Lang) {
     if !tables.is_empty() {
         lines.labeled(lang.text("diagnosis-tables"), &list(lang, tables));
     }
+
     lines.list(lang.text("diagnosis-evidence"), &finding.evidence);
     lines.list(lang.text("diagnosis-why"), &finding.causes);
     if !is_note {
@@ -289,22 +340,25 @@ fn add_finding(lines: &mut Lines, finding: &Finding, lang: Lang) {
             &format!("`regionscope contrast {incident}`"),
         );
     }
-    for (place, cure) in finding.cures.iter().enumerate() {
-        add_cure(lines, *code, cure, place, lang);
+
+    for (index, cure) in finding.cures.iter().enumerate() {
+        add_cure(lines, *code, cure, index, lang);
     }
     if *code == Code::NoMajority {
         lines.add(2, Style::Prose, text!(lang, "diagnosis-see-plan"));
     }
 }
 
-/// Numbered steps. Commands of one kind that follow each other share a number.
-fn add_cure(lines: &mut Lines, code: Code, cure: &Cure, place: usize, lang: Lang) {
-    lines.add(2, Style::Heading, format!("{}:", cure.heading(place, lang)));
+/// Adds the cure with this `index` among those of a finding, as numbered steps. Consecutive
+/// commands of one kind share a number.
+fn add_cure(lines: &mut Lines, code: Code, cure: &Cure, index: usize, lang: Lang) {
+    lines.add(2, Style::Heading, format!("{}:", cure.heading(index, lang)));
     if cure.steps.len() > MOST_STEPS {
         lines.add(4, Style::Prose, text!(lang, "diagnosis-long-cure", count = cure.steps.len()));
-        let script = format!("--script {}:{} > cure.sh", code.name(), place + 1);
+        let script = format!("--script {}:{} > cure.sh", code.name(), index + 1);
         return lines.add(7, Style::Command, format!("regionscope diagnose FILES {script}"));
     }
+
     for (steps, number) in cure.numbered(lang).into_iter().zip(1..) {
         let first = &steps[0];
         let tool = match first.tool() {
@@ -313,7 +367,10 @@ fn add_cure(lines: &mut Lines, code: Code, cure: &Cure, place: usize, lang: Lang
             Tool::Manual => "",
         };
         lines.add(4, Style::Prose, format!("{number}. {tool}{}", first.instruction(lang)));
-        let commands = steps.iter().map(PlannedCommand::command).filter(|it| !it.is_empty());
-        commands.for_each(|command| lines.add(7, Style::Command, command));
+        for command in steps.iter().map(PlannedCommand::command) {
+            if !command.is_empty() {
+                lines.add(7, Style::Command, command);
+            }
+        }
     }
 }

@@ -1,4 +1,7 @@
-//! The one report on a real cluster. It is computed once; text, JSON, ticket and page only show it.
+//! The report on a real cluster. [`Report::new`] computes it once from a snapshot of the cluster's
+//! files, and the submodules only present it: [`lines`] as text, [`json`] and [`plan_json`] as
+//! JSON, and [`script`] a cure as a Bash script. A *finding* is one thing that the health rules
+//! found; a *fault* is a finding that is more than a note.
 
 pub mod json;
 pub mod lines;
@@ -22,7 +25,7 @@ use crate::findings::{Context, Finding, Prognosis, by_cause};
 use crate::{Forecast, Majorities, Plan};
 use cluster_files::{Problem, Snapshot};
 
-/// What is asked beyond the files.
+/// The user's choices for a report.
 #[derive(Clone, Debug, Default)]
 pub struct Options {
     /// Exactly these stores count as failed. By default, those that PD does not hear from do.
@@ -34,35 +37,36 @@ pub struct Options {
     pub lang: Lang,
 }
 
-/// Everything that the files show.
+/// Everything that can be concluded from a cluster's files.
 #[derive(Clone, Debug)]
 pub struct Report<'a> {
-    /// What was read.
+    /// The parsed files.
     pub input: &'a Snapshot,
     pub lang: Lang,
     pub health: Health,
     /// The findings, the most important first.
     pub findings: Vec<Finding>,
-    /// What the files do not cover.
+    /// The subjects that the files do not cover.
     pub unchecked: Vec<Unchecked>,
-    /// What is wrong with the files, in words.
+    /// The problems with the files themselves, as sentences.
     pub problems: Vec<String>,
     /// Whether every file could be read.
     pub is_whole: bool,
     /// Whether the files are over an hour old: see [`Report::note_age`].
     pub is_old: bool,
-    /// How the Regions stand without the failed stores.
+    /// The consequences of the failed stores.
     pub plan: Plan,
     /// The recovery, simulated on each release. Empty unless a majority is lost.
     pub forecasts: Vec<Forecast>,
     /// The steps of that recovery, or what remains of them after it.
     pub recovery: Vec<PlannedCommand>,
-    /// What has moved since an earlier sample: see [`Report::compare`].
+    /// The progress since an earlier sample: see [`Report::compare_with_earlier`].
     pub motion: Option<Motion>,
     /// The codes that do not count for [`Report::health_unless_muted`].
     pub muted: Vec<Code>,
 }
 
+/// A subject that could not be checked because its file is missing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Unchecked {
     pub subject: Subject,
@@ -71,49 +75,54 @@ pub struct Unchecked {
 }
 
 impl<'a> Report<'a> {
-    /// Applies the rules, and explains what they find.
-    pub fn of(input: &'a Snapshot, options: &Options) -> Report<'a> {
+    /// Applies the health rules to a snapshot, explains their findings, and plans the recovery.
+    pub fn of(snapshot: &'a Snapshot, options: &Options) -> Report<'a> {
         let lang = options.lang;
-        let plan = Plan::of(input, options.failed.as_ref());
-        let given = Some(options.releases.clone()).filter(|releases| !releases.is_empty());
-        let releases = given.unwrap_or_else(|| crate::releases(input)).into_iter();
-        let forecasts: Vec<Forecast> =
-            releases.filter_map(|it| Forecast::of(input, &plan, it)).collect();
-        let recovery = PlannedCommand::all(input, &plan, forecasts.first());
-        let facts = crate::facts::of(input);
+        let plan = Plan::of(snapshot, options.failed.as_ref());
+        let releases = if options.releases.is_empty() {
+            crate::releases(snapshot)
+        } else {
+            options.releases.clone()
+        };
+        let forecasts: Vec<Forecast> = releases
+            .into_iter()
+            .filter_map(|release| Forecast::of(snapshot, &plan, release))
+            .collect();
+        let recovery = PlannedCommand::all(snapshot, &plan, forecasts.first());
+
+        let facts = crate::facts::of(snapshot);
         let diagnosis = Diagnosis::of(&facts);
         let context = Context {
-            input,
+            snapshot,
             facts: &facts,
             diagnosis: &diagnosis,
             plan: &plan,
             recovery: &recovery,
             lang,
         };
-        let findings = by_cause(diagnosis.findings.iter().map(|it| context.explain(it)).collect());
-        let unchecked = |(subject, is_essential): &_| Unchecked {
-            subject: *subject,
-            is_essential: *is_essential,
-        };
+        let findings = by_cause(
+            diagnosis.findings.iter().map(|observation| context.explain(observation)).collect(),
+        );
+
         // A PD that is not bootstrapped has no stores and no Regions to ask for.
-        let can_answer = diagnosis.get(Code::PdNotBootstrapped).is_none();
-        let is_told =
-            |it: &&Problem| can_answer || !matches!(it, Problem::NoStores | Problem::NoRegions);
-        let problems = input.problems.iter().filter(is_told).map(|problem| problem.text(lang));
-        let subjects = if can_answer { &diagnosis.unchecked[..] } else { &[] };
-        let asked = if plan.regions.lost() > 0 { &options.releases[..] } else { &[] };
-        let too_old = asked.iter().filter_map(|release| crate::not_simulated(*release, lang));
-        // What could not be read may have shown a fault.
-        let is_unread =
-            |it: &Problem| matches!(it, Problem::Dropped { .. } | Problem::FailedExport { .. });
-        let is_whole = options.unread.is_empty() && !input.problems.iter().any(is_unread);
+        let is_bootstrapped = diagnosis.get(Code::PdNotBootstrapped).is_none();
+        let subjects = if is_bootstrapped { &diagnosis.unchecked[..] } else { &[] };
+        let unchecked =
+            subjects.iter().map(|&(subject, is_essential)| Unchecked { subject, is_essential });
+
+        // A file that could not be read may have shown a fault.
+        let is_unread = |problem: &Problem| {
+            matches!(problem, Problem::Dropped { .. } | Problem::FailedExport { .. })
+        };
+        let is_whole = options.unread.is_empty() && !snapshot.problems.iter().any(is_unread);
+
         let mut report = Report {
-            input,
+            input: snapshot,
             lang,
             health: diagnosis.health,
             findings,
-            unchecked: subjects.iter().map(unchecked).collect(),
-            problems: options.unread.iter().cloned().chain(too_old).chain(problems).collect(),
+            unchecked: unchecked.collect(),
+            problems: describe_problems(snapshot, options, &plan, is_bootstrapped),
             is_whole,
             is_old: false,
             plan,
@@ -128,14 +137,15 @@ impl<'a> Report<'a> {
         report
     }
 
-    /// Whether no file is unreadable, empty or cut, and none has a tool's error.
+    /// Whether the files can support "healthy" or "safe": none is unreadable, empty or cut off, and
+    /// none contains a tool's error.
     pub fn allows_all_clear(&self) -> bool {
         self.is_whole
             && !self.input.problems.iter().any(Problem::cuts_a_list)
             && self.findings.iter().all(|finding| finding.code != Code::ToolError)
     }
 
-    /// Adds a notice if the files are old at this moment, in milliseconds since the Unix epoch.
+    /// Adds a notice if the files are old at `now_ms`, in milliseconds since the Unix epoch.
     pub fn note_age(&mut self, now_ms: u64) {
         self.is_old = self.input.now_ms.is_some_and(|saved| now_ms.saturating_sub(saved) > HOUR);
         if self.is_old {
@@ -143,17 +153,19 @@ impl<'a> Report<'a> {
         }
     }
 
-    /// Adds what has moved since an earlier sample. That settles whether a scale-in ends by itself.
+    /// Adds the progress since an `earlier` sample, which also settles whether a scale-in ends by
+    /// itself.
     pub fn compare(&mut self, earlier: &Snapshot) {
         self.motion = Motion::between(earlier, self.input, self.lang);
-        let Some(motion) = &self.motion else {
+        let Some(diff) = &self.motion else {
             return self.problems.push(text!(self.lang, "motion-none"));
         };
-        let mut scale_ins =
-            motion.changes.iter().filter(|change| change.kind == ChangeKind::ScaleIn);
+
+        let mut scale_ins = diff.changes.iter().filter(|change| change.kind == ChangeKind::ScaleIn);
         let is_moving = scale_ins.clone().all(|change| matches!(change.pace, Pace::Moving(_)));
         let is_stuck = scale_ins.any(|change| change.pace == Pace::Stuck);
-        for finding in self.findings.iter_mut().filter(|it| it.code == Code::StoreOffline) {
+        for finding in self.findings.iter_mut().filter(|finding| finding.code == Code::StoreOffline)
+        {
             finding.prognosis = match finding.prognosis {
                 Prognosis::ByItself | Prognosis::Unknown if is_stuck => Prognosis::Stays,
                 Prognosis::Unknown if is_moving => Prognosis::ByItself,
@@ -165,18 +177,22 @@ impl<'a> Report<'a> {
         }
     }
 
-    /// The verdict without the muted findings and their consequences.
+    /// The cluster's health if the muted findings and their consequences are ignored.
     pub fn health_unless_muted(&self) -> Health {
         if self.muted.is_empty() {
             return self.health;
         }
-        let worst =
-            self.findings.iter().filter(|it| !self.is_muted(it)).map(|it| it.code.severity());
-        let is_known = self.allows_all_clear() && self.unchecked.iter().all(|it| !it.is_essential);
-        self.health.min(match worst.max() {
+        let severities = self
+            .findings
+            .iter()
+            .filter(|finding| !self.is_muted(finding))
+            .map(|finding| finding.code.severity());
+        let knows_enough =
+            self.allows_all_clear() && self.unchecked.iter().all(|subject| !subject.is_essential);
+        self.health.min(match severities.max() {
             Some(Severity::Unavailable) => Health::Unavailable,
             Some(Severity::Degraded) => Health::Degraded,
-            Some(Severity::Note) | None if is_known => Health::Healthy,
+            Some(Severity::Note) | None if knows_enough => Health::Healthy,
             Some(Severity::Note) | None => Health::Unknown,
         })
     }
@@ -188,16 +204,18 @@ impl<'a> Report<'a> {
             || !is_outage && finding.follows_from.is_some_and(|cause| self.muted.contains(&cause))
     }
 
-    /// Whether a finding says that this member will never answer although its store runs.
+    /// Whether a finding says that this peer will never answer although its store runs.
     pub fn is_dead_on_living_store(&self, region: RegionId, peer: Peer) -> bool {
-        let Report { input, plan, findings, .. } = self;
-        let is_late = input.down_peers.contains(&peer.id) || input.pending_peers.contains(&peer.id);
-        let mut dead =
-            findings.iter().filter(|it| matches!(it.code, Code::DeadLearner | Code::DeadPeer));
-        let names_it = |finding: &Finding| {
+        let Report { input: snapshot, plan, findings, .. } = self;
+        let is_behind =
+            snapshot.down_peers.contains(&peer.id) || snapshot.pending_peers.contains(&peer.id);
+        let mut dead_peer_findings = findings
+            .iter()
+            .filter(|finding| matches!(finding.code, Code::DeadLearner | Code::DeadPeer));
+        let names_peer = |finding: &Finding| {
             finding.stores.contains(&peer.store) && finding.regions.binary_search(&region).is_ok()
         };
-        is_late && !plan.gone.contains(&peer.store) && dead.any(names_it)
+        is_behind && !plan.gone.contains(&peer.store) && dead_peer_findings.any(names_peer)
     }
 
     /// The time of the latest heartbeat in the files, in UTC, to the second.
@@ -205,16 +223,17 @@ impl<'a> Report<'a> {
         jiff::Timestamp::from_second(i64::try_from(self.input.now_ms? / 1_000).ok()?).ok()
     }
 
-    /// The time of the files and the releases in them, as far as they are known.
+    /// Phrases for the time of the files and for the releases in them, as far as those are known.
     pub fn origin(&self) -> Vec<String> {
-        let time = self.time().map(|time| time.to_string().replace('T', " ").replace('Z', " UTC"));
-        let mut parts = Vec::from_iter(time.map(|time| {
-            if self.is_old {
+        let mut parts = Vec::new();
+        if let Some(time) = self.time() {
+            let time = time.to_string().replace('T', " ").replace('Z', " UTC");
+            parts.push(if self.is_old {
                 text!(self.lang, "diagnosis-as-of-old", time)
             } else {
                 text!(self.lang, "diagnosis-as-of", time)
-            }
-        }));
+            });
+        }
         parts.push(releases(self.input, self.lang));
         parts.retain(|part| !part.is_empty());
         parts
@@ -223,13 +242,15 @@ impl<'a> Report<'a> {
     /// The verdict in one line.
     pub fn headline(&self) -> String {
         let lang = self.lang;
-        // An outage is named by itself. Anything else is named by its cause, which comes first.
+        // Name an outage itself. Otherwise name the first finding, which is the cause of others.
         let is_outage = |finding: &&Finding| finding.code.severity() == Severity::Unavailable;
         let leading = self.findings.iter().find(is_outage).or(self.findings.first());
         let finding = leading.map_or("", |finding| finding.summary(lang));
         match self.health {
             Health::Healthy => text!(lang, "diagnosis-healthy"),
-            Health::Unknown if self.findings.iter().any(|it| it.code == Code::PdLeaderNew) => {
+            Health::Unknown
+                if self.findings.iter().any(|finding| finding.code == Code::PdLeaderNew) =>
+            {
                 text!(lang, "diagnosis-new-leader")
             }
             Health::Unknown => text!(lang, "diagnosis-unknown"),
@@ -255,13 +276,37 @@ impl<'a> Report<'a> {
             && self.plan_verdict() == Majorities::NoMajorityLost
     }
 
-    /// The findings that are no notes.
+    /// The findings that are more than notes.
     pub fn faults(&self) -> impl Iterator<Item = &Finding> + Clone {
         self.findings.iter().filter(|finding| finding.code.severity() > Severity::Note)
     }
 }
 
+/// The problems with the files and the options, as sentences.
+fn describe_problems(
+    snapshot: &Snapshot,
+    options: &Options,
+    plan: &Plan,
+    is_bootstrapped: bool,
+) -> Vec<String> {
+    let mut problems = options.unread.clone();
+    // That a release cannot be simulated matters only if a recovery is needed.
+    if plan.regions.lost() > 0 {
+        for release in &options.releases {
+            problems.extend(crate::not_simulated(*release, options.lang));
+        }
+    }
+    for problem in &snapshot.problems {
+        // A PD that is not bootstrapped has no stores and no Regions, so none are missing.
+        if is_bootstrapped || !matches!(problem, Problem::NoStores | Problem::NoRegions) {
+            problems.push(problem.text(options.lang));
+        }
+    }
+    problems
+}
+
 impl Unchecked {
+    /// The subject's name, translated.
     pub fn text(self, lang: Lang) -> &'static str {
         lang.text(match self.subject {
             Subject::Stores => "subject-stores",
@@ -281,7 +326,7 @@ impl Unchecked {
         if self.subject == Subject::Tiflash { Tool::Sql } else { Tool::Shell }
     }
 
-    /// The command that prints it.
+    /// The command that prints the missing information.
     pub fn command(self) -> &'static str {
         match self.subject {
             Subject::Stores | Subject::Disks => "pd-ctl store --state Up,Offline,Tombstone",

@@ -1,4 +1,5 @@
-//! What has moved between two samples of a cluster, how long the rest will take, and what is stuck.
+//! Compares two snapshots of a cluster: how far each ongoing change has come, how long the rest
+//! will take, and which changes are stuck.
 //!
 //! PD's own `stores/progress` is not used: it has promised seconds for a scale-in that was stuck.
 
@@ -45,7 +46,7 @@ pub enum Pace {
     Unknown,
 }
 
-/// Everything that is under way between two samples.
+/// The progress of all ongoing changes between two snapshots.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Motion {
     /// The time between their latest heartbeats.
@@ -76,7 +77,8 @@ impl Pace {
         }
     }
 
-    /// From the work that was left before and is left now. Leaders report once a minute.
+    /// Extrapolates from the work that was left `before` and is `left` now. Leaders report once a
+    /// minute, so no progress in a shorter time means nothing.
     fn of(before: u64, left: u64, elapsed_ms: u64) -> Pace {
         match before.saturating_sub(left) {
             0 if elapsed_ms >= MINUTE => Pace::Stuck,
@@ -101,65 +103,96 @@ impl Motion {
         if elapsed_ms == 0 || !earlier.is_complete() || !later.is_complete() {
             return None;
         }
-        let mut changes = Vec::new();
-        let mut add = |kind, store, what: String, before: u64, left: u64| {
-            let pace = Pace::of(before, left, elapsed_ms);
-            let text = text!(lang, "motion-change", what, pace = pace.text(lang));
-            changes.push(Change { kind, store, pace, text });
-        };
 
-        // Stores that are emptied, and stores that fill up to the average of their kind.
-        let (then, now) = (replicas(earlier), replicas(later));
-        let count = |all: &BTreeMap<StoreId, u64>, id| all.get(&id).copied().unwrap_or(0);
+        let mut diff = Motion { elapsed_ms, changes: Vec::new() };
+        diff.add_scaling(earlier, later, lang);
+        diff.add_tiflash_builds(earlier, later, lang);
+        diff.add_peers_behind(earlier, later, lang);
+        Some(diff)
+    }
+
+    /// Adds the Offline stores that still have replicas, and the stores that are filling up to the
+    /// average of their engine.
+    fn add_scaling(&mut self, earlier: &Snapshot, later: &Snapshot, lang: Lang) {
+        let earlier_counts = replicas(earlier);
+        let later_counts = replicas(later);
+        let count = |counts: &BTreeMap<StoreId, u64>, id| counts.get(&id).copied().unwrap_or(0);
         let is_up = |store: &&Store| store.status == Some(StoreStatus::Up) && !store.is_compute;
-        for (&id, known) in &later.stores {
-            let (before, after, store) =
-                (count(&then, id), count(&now, id), later.described(id, lang));
-            let alike = later.stores.values().filter(is_up);
-            let alike = Vec::from_iter(alike.filter(|it| it.meta.engine == known.meta.engine));
-            let sum: u64 = alike.iter().map(|it| count(&now, it.meta.id)).sum();
-            let average = sum / alike.len().max(1) as u64;
-            if known.status == Some(StoreStatus::Offline) && after > 0 {
-                let what = text!(lang, "motion-scale-in", store, before, after);
-                add(ChangeKind::ScaleIn, Some(id), what, before, after);
-            } else if is_up(&known) && before < after && 10 * after < 9 * average {
-                let what = text!(lang, "motion-scale-out", store, before, after, average);
-                add(ChangeKind::ScaleOut, Some(id), what, average - before, average - after);
+
+        for (&id, store) in &later.stores {
+            let before = count(&earlier_counts, id);
+            let after = count(&later_counts, id);
+            let name = later.described(id, lang);
+
+            let up_stores = later.stores.values().filter(is_up);
+            let same_engine =
+                Vec::from_iter(up_stores.filter(|other| other.meta.engine == store.meta.engine));
+            let total: u64 =
+                same_engine.iter().map(|other| count(&later_counts, other.meta.id)).sum();
+            let average = total / same_engine.len().max(1) as u64;
+            // A store with 90% of the average counts as filled.
+            let is_filling = after > before && 10 * after < 9 * average;
+
+            if store.status == Some(StoreStatus::Offline) && after > 0 {
+                let what = text!(lang, "motion-scale-in", store = name, before, after);
+                let pace = Pace::of(before, after, self.elapsed_ms);
+                self.add(ChangeKind::ScaleIn, Some(id), &what, pace, lang);
+            } else if is_up(&store) && is_filling {
+                let what = text!(lang, "motion-scale-out", store = name, before, after, average);
+                let pace = Pace::of(average - before, average - after, self.elapsed_ms);
+                self.add(ChangeKind::ScaleOut, Some(id), &what, pace, lang);
             }
         }
+    }
 
-        for (id, shown) in later.tiflash_progress.iter() {
-            let (Some(before), after) = (earlier.tiflash_progress.get(id), shown.progress_bp)
-            else {
+    /// Adds the tables whose TiFlash replicas are not complete yet.
+    fn add_tiflash_builds(&mut self, earlier: &Snapshot, later: &Snapshot, lang: Lang) {
+        for (id, progress) in later.tiflash_progress.iter() {
+            let Some(earlier_progress) = earlier.tiflash_progress.get(id) else { continue };
+            // Progress is in basis points, and shown in percent.
+            let before = earlier_progress.progress_bp;
+            let after = progress.progress_bp;
+            if after >= PROGRESS_FULL {
                 continue;
-            };
-            if after < PROGRESS_FULL {
-                let (table, before) = (later.name_of_table(*id, lang), before.progress_bp);
-                let what = text!(
-                    lang,
-                    "motion-tiflash",
-                    table,
-                    before = before / 100,
-                    after = after / 100
-                );
-                add(ChangeKind::Tiflash, None, what, PROGRESS_FULL - before, PROGRESS_FULL - after);
             }
+            let table = later.name_of_table(*id, lang);
+            let what =
+                text!(lang, "motion-tiflash", table, before = before / 100, after = after / 100);
+            let pace = Pace::of(PROGRESS_FULL - before, PROGRESS_FULL - after, self.elapsed_ms);
+            self.add(ChangeKind::Tiflash, None, &what, pace, lang);
         }
+    }
 
-        // Peers that fell behind in between belong to new moves, and are not counted.
-        let is_behind =
+    /// Adds the peers that are down or pending in both snapshots. Those that fell behind in between
+    /// belong to new moves, and are not counted.
+    fn add_peers_behind(&mut self, earlier: &Snapshot, later: &Snapshot, lang: Lang) {
+        let only_pending =
+            earlier.pending_peers.iter().filter(|peer| !earlier.down_peers.contains(peer));
+        let were_behind = Vec::from_iter(only_pending.chain(earlier.down_peers.iter()));
+        let is_still_behind =
             |peer: &&_| later.pending_peers.contains(peer) || later.down_peers.contains(peer);
-        let pending = earlier.pending_peers.iter().filter(|it| !earlier.down_peers.contains(it));
-        let before = Vec::from_iter(pending.chain(earlier.down_peers.iter()));
-        if let left @ 1.. = before.iter().copied().filter(is_behind).count() {
-            let what = text!(lang, "motion-peers", before = before.len(), left);
-            add(ChangeKind::PeersBehind, None, what, before.len() as u64, left as u64);
+        let left = were_behind.iter().copied().filter(is_still_behind).count();
+        if left > 0 {
+            let what = text!(lang, "motion-peers", before = were_behind.len(), left);
+            let pace = Pace::of(were_behind.len() as u64, left as u64, self.elapsed_ms);
+            self.add(ChangeKind::PeersBehind, None, &what, pace, lang);
         }
-        Some(Motion { elapsed_ms, changes })
+    }
+
+    fn add(
+        &mut self,
+        kind: ChangeKind,
+        store: Option<StoreId>,
+        what: &str,
+        pace: Pace,
+        lang: Lang,
+    ) {
+        let text = text!(lang, "motion-change", what, pace = pace.text(lang));
+        self.changes.push(Change { kind, store, pace, text });
     }
 }
 
-/// How many members the Regions have on each store.
+/// How many peers each store has.
 fn replicas(snapshot: &Snapshot) -> BTreeMap<StoreId, u64> {
     let mut counts = BTreeMap::new();
     for peer in snapshot.regions.iter().flat_map(|region| &region.peers) {

@@ -43,19 +43,19 @@ pub struct PlanJson<'a> {
     /// Unlisted stores that may be started only if no earlier recovery has removed them.
     may_return: Vec<u64>,
     bring_back: Vec<Group>,
-    /// What each failed store would do if it alone came back.
+    /// How much each failed store would help if it alone came back.
     alone: Vec<Alone>,
     tables: Vec<Table<'a>>,
     outside_tables: Outside,
-    /// What comes of the recovery on each release, simulated with every order of the logs.
+    /// The forecast of the recovery on each release, simulated with every order of the logs.
     forecasts: Vec<Release>,
-    /// What there is to say of the recovery that PD showed.
+    /// Sentences about the recovery that PD shows.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     recovery: Vec<String>,
     commands: Vec<Command>,
     /// The problems that keep the recovery out of `commands`.
     withheld: Vec<String>,
-    /// What the loss of more would cost; only where every Region has its majority.
+    /// The cost of further failures; only where every Region has its majority.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     tolerance: Vec<Tolerance>,
 }
@@ -134,8 +134,8 @@ struct Outlook {
     id: u64,
     writes_lost: &'static str,
     unavailable: &'static str,
-    /// What brings its TiFlash replicas back: `nothing`, `reset`, `reset-and-wait`, `unknown` if
-    /// none of these may, or `not-simulated`.
+    /// The repair that its TiFlash replicas need: `nothing`, `reset`, `reset-and-wait`, `unknown`
+    /// if possibly none of these helps, or `not-simulated`.
     #[serde(skip_serializing_if = "Option::is_none")]
     tiflash_repair: Option<&'static str>,
     /// Whether some of its Regions were not simulated.
@@ -167,9 +167,11 @@ struct Cost {
 impl PlanJson<'_> {
     pub fn of<'a>(report: &Report<'a>) -> PlanJson<'a> {
         let Report { input: snapshot, plan, forecasts, .. } = report;
-        let (lang, warnings) = (report.lang, Warning::all(snapshot, plan));
+        let lang = report.lang;
+        let warnings = Warning::all(snapshot, plan);
         let problems = report.problems.iter().cloned();
         let problems = problems.chain(warnings.iter().map(|warning| warning.text(lang)));
+
         let regions = |ids: &[RegionId]| ids.iter().map(|id| id.0).collect();
         let groups = crate::sets(snapshot, plan)
             .iter()
@@ -185,12 +187,15 @@ impl PlanJson<'_> {
             shared_hit: table.shared_hit,
         });
         let outside = plan.outside_tables;
+
         let is_of_tiflash =
-            |it: &&Finding| matches!(it.code, Code::DeadLearner | Code::TiflashMissing);
-        let lacking = report.findings.iter().filter(is_of_tiflash).flat_map(|it| &it.table_ids);
+            |finding: &&Finding| matches!(finding.code, Code::DeadLearner | Code::TiflashMissing);
+        let lacking =
+            report.findings.iter().filter(is_of_tiflash).flat_map(|finding| &finding.table_ids);
         let lacking: BTreeSet<u64> = lacking.map(|id| id.0).collect();
         let steps = report.recovery.iter();
         let withheld = Warning::against_recovery(plan);
+
         PlanJson {
             format: 1,
             verdict: match report.plan_verdict() {
@@ -232,7 +237,7 @@ impl PlanJson<'_> {
                 emptied: outside.emptied,
             },
             forecasts: forecasts.iter().map(Release::of).collect(),
-            recovery: Progress::of(snapshot).map_or_else(Vec::new, |shown| shown.lines(lang)),
+            recovery: Progress::of(snapshot).map_or_else(Vec::new, |progress| progress.lines(lang)),
             commands: steps
                 .map(|step| Command { command: step.command(), note: step.note(lang) })
                 .collect(),

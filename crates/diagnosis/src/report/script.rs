@@ -1,5 +1,7 @@
-//! A cure as a Bash script. It waits where the cure waits, and stops at the first failure with its
-//! reason. It runs only commands that the tests run against a simulated cluster; others it shows.
+//! Writes a *cure*, the steps that end a finding, as a Bash script. The script waits where the cure
+//! waits, and stops at the first failure with its reason. It runs only commands that the tests run
+//! against a simulated cluster, and shows the others. Its functions (`step`, `run`, `expect`,
+//! `await`, `confirm`, `sql`, `stop`) are defined in `script.sh`.
 
 use std::collections::BTreeSet;
 
@@ -39,22 +41,22 @@ pub fn script(cure: &Cure, lang: Lang) -> String {
     }
     lines.push("}\n".to_owned());
 
-    // Nothing that is missing may show only halfway through the cure.
-    let run = Vec::from_iter(cure.steps.iter().filter(|step| is_run(step)));
-    let open = BTreeSet::from_iter(run.iter().flat_map(|step| placeholders(step)));
-    if !open.is_empty() {
+    // Check for placeholders and unset variables at the start, not halfway through the cure.
+    let executed = Vec::from_iter(cure.steps.iter().filter(|step| is_run(step)));
+    let unfilled = BTreeSet::from_iter(executed.iter().flat_map(|step| placeholders(step)));
+    if !unfilled.is_empty() {
         // The brackets keep the pattern out of the operator's search and replace.
-        let words = open.iter().map(|word| format!("[{}]{}", &word[..1], &word[1..]));
+        let words = unfilled.iter().map(|word| format!("[{}]{}", &word[..1], &word[1..]));
         let pattern = quoted(&Vec::from_iter(words).join("|"));
         lines.push(format!("left=$(declare -f cure | grep -owE {pattern} | sort -u) || :"));
         let message = quoted(lang.text("script-replace"));
         lines.push(format!("[[ -z $left ]] || printf '%s\\n' {message} \"$left\" >&2"));
         lines.push("[[ -z $left ]] || exit 64".to_owned());
     }
-    if run.iter().any(|step| step.command().starts_with("pd-ctl")) {
+    if executed.iter().any(|step| step.command().starts_with("pd-ctl")) {
         lines.push(": \"${PD_CTL:?}\"".to_owned());
     }
-    if run.iter().any(|step| step.tool() == Tool::Sql) {
+    if executed.iter().any(|step| step.tool() == Tool::Sql) {
         lines.push(": \"${MYSQL:?}\"".to_owned());
     }
     lines.push("cure".to_owned());
@@ -62,34 +64,41 @@ pub fn script(cure: &Cure, lang: Lang) -> String {
     lines.join("\n")
 }
 
-/// The lines of steps of one kind.
+/// The script's lines for consecutive steps of one kind, with the confirmations around them.
 fn of_steps(steps: &[PlannedCommand], lang: Lang) -> Vec<String> {
     let confirm = |key| format!("confirm {}", quoted(lang.text(key)));
     let first = &steps[0];
     let mut lines = Vec::new();
     if !is_run(first) {
-        let commands = steps.iter().map(PlannedCommand::command).filter(|it| !it.is_empty());
+        // Show the commands, if there are any, and leave them to the operator.
+        let commands =
+            steps.iter().map(PlannedCommand::command).filter(|command| !command.is_empty());
         lines.extend(commands.map(|command| format!("echo {}", quoted(&command))));
         lines.push(confirm(if lines.is_empty() { "script-go-on" } else { "script-by-hand" }));
         return lines;
     }
+
     if has_condition(first) {
         lines.push(confirm("script-go-on"));
     }
     for step in steps {
         lines.extend(of_step(step, lang));
     }
+    // The operator has to look for dead machines in the output.
     if first.task() == Some(&Task::CheckTopology) {
         lines.push(confirm("script-go-on"));
     }
     lines
 }
 
+/// The script's lines for one step that it runs itself.
 fn of_step(step: &PlannedCommand, lang: Lang) -> Vec<String> {
     let mut command = step.command();
     if step.tool() == Tool::Sql {
         command = format!("sql {}", quoted(&command));
     }
+    // A wait repeats its query until the answer matches. A second pattern means failure.
+
     if let Some(until) = step.until() {
         let mut patterns = quoted(match until {
             Until::True => "^true$",
@@ -106,6 +115,7 @@ fn of_step(step: &PlannedCommand, lang: Lang) -> Vec<String> {
             format!("await {minutes} {pause_s} {patterns}"),
         ];
     }
+
     vec![if let Some(pattern) = expected(step) {
         format!("expect {} {command}", quoted(pattern))
     } else if matches!(step.task(), Some(Task::Remove { .. })) {
@@ -117,7 +127,7 @@ fn of_step(step: &PlannedCommand, lang: Lang) -> Vec<String> {
     }]
 }
 
-/// The answer on which the script goes on, for a tool whose exit status does not tell.
+/// The pattern that a step's output must match, for a tool whose exit status does not show failure.
 fn expected(step: &PlannedCommand) -> Option<&'static str> {
     use PlannedCommand as Step;
     if matches!(step, Step::FindRegion(_)) {
@@ -134,8 +144,9 @@ fn expected(step: &PlannedCommand) -> Option<&'static str> {
     }
 }
 
-/// Whether the script runs a step itself. The simulation has no indexes, no files of logs and no
-/// Kubernetes, and an offline repair is typed on other machines.
+/// Whether the script runs a step itself, rather than showing it. Steps that the simulation cannot
+/// test are only shown: it has no indexes, log files or Kubernetes. An offline repair is typed on
+/// other machines.
 fn is_run(step: &PlannedCommand) -> bool {
     use PlannedCommand::{CheckTable, RepairOffline, Save};
     let is_shown = matches!(step, CheckTable(_) | RepairOffline { .. } | Save(_))
@@ -143,7 +154,7 @@ fn is_run(step: &PlannedCommand) -> bool {
     step.tool() != Tool::Manual && !is_shown
 }
 
-/// Whether its note asks the operator to decide or to do something first.
+/// Whether the step's note asks the operator to decide or do something before it runs.
 fn has_condition(step: &PlannedCommand) -> bool {
     use PlannedCommand::{CancelDelete, DeleteTiflashRule};
     step.is_destructive()
@@ -155,21 +166,23 @@ fn has_condition(step: &PlannedCommand) -> bool {
         )
 }
 
-/// The words of a command that stand for something that the files do not name.
+/// The placeholders in a step's command: words that stand for something that the files do not name.
 fn placeholders(step: &PlannedCommand) -> Vec<String> {
     let command = step.command();
     let is_placeholder = |word: &&str| {
-        // A masked file calls its tables so. Other names of tables are real, such as `NEW_ORDER`.
+        // Masked files name tables `db.table_N`. Other names in SQL are real, even `NEW_ORDER`.
         if step.tool() == Tool::Sql {
             return word.starts_with("db.table_") || *word == "LABEL";
         }
-        PLACEHOLDERS.iter().any(|it| word == it || it.ends_with('_') && word.starts_with(it))
+        PLACEHOLDERS.iter().any(|placeholder| {
+            word == placeholder || placeholder.ends_with('_') && word.starts_with(placeholder)
+        })
     };
     let words = command.split(|c: char| !c.is_ascii_alphanumeric() && !"_.".contains(c));
     words.filter(is_placeholder).map(str::to_owned).collect()
 }
 
-/// A text as one word that the shell does not interpret.
+/// Quotes a text as one word that the shell does not interpret.
 fn quoted(text: &str) -> String {
     format!("'{}'", text.replace('\'', r"'\''"))
 }

@@ -1,4 +1,6 @@
-//! The recovery plan as a page of text, in the order in which an operator has to know it.
+//! The recovery plan as sections of translated text, in the order in which an operator needs them.
+//! The terminal prints them all, and the HTML page takes some. The *plan* says what the failed
+//! stores cost; a *forecast* is the simulated recovery on one release.
 
 pub mod advice;
 
@@ -30,16 +32,16 @@ const ROWS: usize = 20;
 /// How many possible failures are listed at each level.
 const WORST: usize = 5;
 
-/// The page.
+/// The whole text of `regionscope plan`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Sheet {
-    /// What was read, and what is not known.
+    /// The opening sections: which input was read, and which is missing.
     pub facts: Vec<Section>,
-    /// What follows from it.
+    /// The conclusions.
     pub sections: Vec<Section>,
     pub commands_heading: &'static str,
     pub commands: Vec<ListedCommand>,
-    /// What to know once these commands are done.
+    /// The advice for the time after these commands.
     pub afterwards: Option<Section>,
 }
 
@@ -50,7 +52,7 @@ pub struct Section {
     pub lines: Vec<Entry>,
 }
 
-/// A line of a section. The page can unfold it if it stands for the rest of a list.
+/// A line of a section. The HTML page can unfold it if it stands for the rest of a list.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Entry {
     pub text: String,
@@ -85,97 +87,119 @@ impl From<String> for Entry {
 }
 
 impl Sheet {
+    /// Writes the plan of a report as text.
     pub fn of(report: &Report<'_>) -> Sheet {
-        let Report { input: snapshot, plan, forecasts, recovery: steps, .. } = report;
+        let Report { input: snapshot, plan, recovery: steps, .. } = report;
         let lang = report.lang;
-        let page = Page { snapshot, plan, forecasts, lang };
-        let mut facts = vec![page.read()];
-        let has_log = |store: &StoreId| snapshot.logs.keys().any(|(_, of)| of == store);
-        if 0 < plan.regions.lost() && !plan.failed.iter().all(has_log) {
-            facts.insert(
-                0,
-                page.section(
-                    "report-cannot-know",
-                    vec![lang.text("report-log-positions").to_owned()],
-                ),
-            );
+        let builder = Page::new(report);
+
+        // A recovery that PD shows comes first, with the way to retry it if it has failed.
+        let mut sections = Vec::new();
+        if let Some(progress) = Progress::of(snapshot)
+            && progress.stage != RecoveryStage::Idle
+        {
+            let mut lines = progress.lines(lang);
+            lines.extend(after_failure(snapshot, steps).map(|step| step.note(lang)));
+            sections.push(builder.section("report-progress", lines));
         }
-        let warnings = Warning::all(snapshot, plan);
-        let problems = report.problems.iter().cloned();
-        let lines = problems.chain(warnings.iter().map(|warning| warning.text(lang)));
-        let lines: Vec<Entry> = lines.map(Entry::from).collect();
-        if !lines.is_empty() {
-            // Where harm may be hidden, that is what has to be known first.
-            let is_first = plan.verdict(snapshot) == Majorities::NotEnoughData
-                || snapshot.problems.len() < report.problems.len();
-            let at = if is_first { 0 } else { facts.len() };
-            facts.insert(at, Section { heading: lang.text("report-problems").to_owned(), lines });
+        sections.extend(what_if(report).map(Section::in_capitals));
+
+        let mut afterwards = None;
+        if plan.regions.lost() == 0 {
+            sections.extend(builder.healthy());
+        } else if advice::is_only_what_if(report) {
+            sections.push(builder.recovered());
+        } else {
+            sections.extend(builder.recovery());
+            afterwards = Some(builder.afterwards().in_capitals());
         }
-        let progress = Progress::of(snapshot).filter(|shown| shown.stage != RecoveryStage::Idle);
-        let way_on = after_failure(snapshot, steps).map(|step| step.note(lang));
-        let progress = progress.map(|shown| {
-            page.section("report-progress", shown.lines(lang).into_iter().chain(way_on).collect())
-        });
-        let what_if = what_if(report).map(Section::in_capitals);
-        let (follows, afterwards) = match plan.regions.lost() {
-            0 => (page.healthy(), None),
-            _ if advice::is_only_what_if(report) => (vec![page.recovered()], None),
-            _ => (page.recovery(), Some(page.afterwards().in_capitals())),
-        };
-        let sections = progress.into_iter().chain(what_if).chain(follows).collect();
+
         let commands = commands::listed(steps, lang);
         let gives_up = steps.iter().any(PlannedCommand::gives_up) && !is_repeat(snapshot, plan);
         let commands_heading =
             lang.text(if gives_up { "report-commands-if-lost" } else { "report-commands" });
-        Sheet { facts, sections, commands_heading, commands, afterwards }
+        Sheet { facts: opening_sections(report), sections, commands_heading, commands, afterwards }
     }
 }
 
-/// What was read, the stores first.
+/// The sections on the input: what it cannot show, what was read, and the problems and warnings.
+fn opening_sections(report: &Report<'_>) -> Vec<Section> {
+    let Report { input: snapshot, plan, .. } = report;
+    let lang = report.lang;
+    let builder = Page::new(report);
+    let mut sections = Vec::new();
+
+    // Without the failed stores' log positions, nobody can know which writes are lost.
+    let has_log = |id: &StoreId| snapshot.logs.keys().any(|(_, store)| store == id);
+    if plan.regions.lost() > 0 && !plan.failed.iter().all(has_log) {
+        let lines = vec![lang.text("report-log-positions").to_owned()];
+        sections.push(builder.section("report-cannot-know", lines));
+    }
+    sections.push(builder.read());
+
+    let mut problems = report.problems.clone();
+    problems.extend(Warning::all(snapshot, plan).iter().map(|warning| warning.text(lang)));
+    if !problems.is_empty() {
+        // Problems that may hide a failure come first. The report has more problems than the
+        // snapshot if, for example, a file could not be read.
+        let comes_first = plan.verdict(snapshot) == Majorities::NotEnoughData
+            || report.problems.len() > snapshot.problems.len();
+        let index = if comes_first { 0 } else { sections.len() };
+        sections.insert(index, builder.section("report-problems", problems));
+    }
+    sections
+}
+
+/// Phrases that count what was read, such as `5 stores`. The stores come first.
 pub fn read(snapshot: &Snapshot, plan: &Plan, lang: Lang) -> Vec<String> {
-    let logs: BTreeSet<StoreId> = snapshot.logs.keys().map(|(_, store)| *store).collect();
-    let [rules, replicas] = [snapshot.rules.len(), snapshot.tiflash_replicas.len()];
-    let found = [
-        Some(text!(lang, "report-read-stores", count = snapshot.stores.len())),
-        Some(text!(lang, "report-read-regions", count = snapshot.regions.len())),
-        Some(text!(lang, "report-read-tables", count = plan.tables.len())),
-        (0 < rules).then(|| text!(lang, "report-read-rules", count = rules)),
-        (0 < replicas).then(|| text!(lang, "report-read-replicas", count = replicas)),
-        (!logs.is_empty()).then(|| text!(lang, "report-read-logs", count = logs.len())),
+    let mut counts = vec![
+        text!(lang, "report-read-stores", count = snapshot.stores.len()),
+        text!(lang, "report-read-regions", count = snapshot.regions.len()),
+        text!(lang, "report-read-tables", count = plan.tables.len()),
     ];
-    found.into_iter().flatten().collect()
+    if !snapshot.rules.is_empty() {
+        counts.push(text!(lang, "report-read-rules", count = snapshot.rules.len()));
+    }
+    if !snapshot.tiflash_replicas.is_empty() {
+        counts.push(text!(lang, "report-read-replicas", count = snapshot.tiflash_replicas.len()));
+    }
+    let stores_with_logs: BTreeSet<StoreId> =
+        snapshot.logs.keys().map(|(_, store)| *store).collect();
+    if !stores_with_logs.is_empty() {
+        counts.push(text!(lang, "report-read-logs", count = stores_with_logs.len()));
+    }
+    counts
 }
 
 /// How many failures the cluster can take, in a line for stores and one for each label.
 pub fn tolerance(report: &Report<'_>) -> Vec<String> {
-    let Report { input: snapshot, plan, forecasts, lang, .. } = report;
-    let page = Page { snapshot, plan, forecasts, lang: *lang };
-    let worst = |level: &Level| page.level(level).swap_remove(0).text;
-    plan.tolerance(snapshot).iter().map(worst).collect()
+    let builder = Page::new(report);
+    let worst = |level: &Level| builder.level(level).swap_remove(0).text;
+    report.plan.tolerance(report.input).iter().map(worst).collect()
 }
 
-/// The remarks on TiFlash replicas that stand beside a recovery's losses. Where no Region has
-/// lost its majority, the cost of further failures.
+/// The sections that the HTML page shows beside a recovery's losses: the remarks on TiFlash
+/// replicas or, if no Region has lost its majority, the cost of further failures.
 pub fn remarks(report: &Report<'_>) -> Vec<Section> {
-    let Report { input: snapshot, plan, forecasts, lang, .. } = report;
-    let page = Page { snapshot, plan, forecasts, lang: *lang };
-    let rest: Vec<Section> = match plan.regions.lost() {
-        0 => page.risks(),
-        _ if advice::is_only_what_if(report) => Vec::new(),
-        _ => Vec::from_iter(page.tiflash(Vec::new())),
-    };
-    what_if(report).into_iter().chain(rest).collect()
+    let builder = Page::new(report);
+    let mut sections = Vec::from_iter(what_if(report));
+    if report.plan.regions.lost() == 0 {
+        sections.extend(builder.risks());
+    } else if !advice::is_only_what_if(report) {
+        sections.extend(builder.tiflash(Vec::new()));
+    }
+    sections
 }
 
 /// The advice for after the recovery that is planned, or that PD shows as finished.
 pub fn afterwards(report: &Report<'_>) -> Option<Section> {
-    let Report { input: snapshot, plan, forecasts, lang, .. } = report;
-    let page = Page { snapshot, plan, forecasts, lang: *lang };
-    let is_due = match plan.regions.lost() {
-        0 => page.finished().is_some(),
-        _ => !advice::is_only_what_if(report),
+    let builder = Page::new(report);
+    let is_due = if report.plan.regions.lost() == 0 {
+        builder.finished().is_some()
+    } else {
+        !advice::is_only_what_if(report)
     };
-    is_due.then(|| page.afterwards())
+    is_due.then(|| builder.afterwards())
 }
 
 /// The note on a step that starts stores instead of a recovery.
@@ -185,24 +209,29 @@ pub fn how_to_start(step: &PlannedCommand, lang: Lang) -> String {
 
 /// Says that living stores were named as failed, so that the plan does not read as an outage.
 fn what_if(report: &Report<'_>) -> Option<Section> {
-    let (lang, living) = (report.lang, advice::living(report));
+    let lang = report.lang;
+    let living = advice::living(report);
+    if living.is_empty() {
+        return None;
+    }
+
+    let mut lines = Vec::new();
     let count = report.plan.regions.lost();
-    let is_known = 0 < count || report.plan_verdict() == Majorities::NoMajorityLost;
-    let cost = is_known.then(|| text!(lang, "report-what-if-alive", count));
-    let lines = cost.into_iter().chain([text!(lang, "report-what-if-scope")]);
-    (!living.is_empty()).then(|| Section {
-        heading: text!(lang, "report-what-if", stores = list(lang, &living)),
-        lines: lines.map(Entry::from).collect(),
-    })
+    if count > 0 || report.plan_verdict() == Majorities::NoMajorityLost {
+        lines.push(text!(lang, "report-what-if-alive", count).into());
+    }
+    lines.push(text!(lang, "report-what-if-scope").into());
+    Some(Section { heading: text!(lang, "report-what-if", stores = list(lang, &living)), lines })
 }
 
-/// How the recovery as a whole goes on each release, and what decides that.
+/// Sentences on whether the recovery as a whole succeeds on each release, and what decides that.
 pub fn course(snapshot: &Snapshot, plan: &Plan, forecasts: &[Forecast], lang: Lang) -> Vec<String> {
-    let page = Page { snapshot, plan, forecasts, lang };
-    forecasts.iter().flat_map(|forecast| page.course(forecast)).collect()
+    let builder = Page { snapshot, plan, forecasts, lang };
+    forecasts.iter().flat_map(|forecast| builder.course(forecast)).collect()
 }
 
-/// What the words mean that tell how TiFlash replicas come back, and which logs decide it.
+/// Explains each repair of TiFlash replicas that the forecasts call for, and whose logs decide
+/// between them.
 pub fn repairs(snapshot: &Snapshot, forecasts: &[Forecast], lang: Lang) -> Vec<String> {
     let meanings = tiflash_repairs(forecasts).into_iter().filter_map(|repair| match repair {
         TiflashRepair::Nothing => None,
@@ -211,17 +240,19 @@ pub fn repairs(snapshot: &Snapshot, forecasts: &[Forecast], lang: Lang) -> Vec<S
         TiflashRepair::Unknown => Some("report-tiflash-stuck-means"),
         TiflashRepair::NotSimulated => Some("report-tiflash-rules-means"),
     });
-    let decides: BTreeSet<StoreId> =
-        forecasts.iter().flat_map(|forecast| &forecast.tiflash_decides).copied().collect();
-    let first = decides.first().and_then(|store| snapshot.stores.get(store));
-    let depends = first.map(|first| {
-        let stores: Vec<String> = decides.iter().map(|store| format!("TiFlash {store}")).collect();
-        let command = shell::dump_logs(snapshot, &first.meta);
-        text!(lang, "report-tiflash-depends", stores = list(lang, &stores), command)
-    });
     let mut lines: Vec<String> = meanings.map(|key| lang.text(key).to_owned()).collect();
-    // The sentence on logs chooses among these repairs.
-    lines.extend(depends.filter(|_| !lines.is_empty()));
+    if lines.is_empty() {
+        return lines;
+    }
+
+    // Name the deciding stores, with the command that dumps the logs of the first.
+    let deciding: BTreeSet<StoreId> =
+        forecasts.iter().flat_map(|forecast| &forecast.tiflash_decides).copied().collect();
+    if let Some(first) = deciding.first().and_then(|store| snapshot.stores.get(store)) {
+        let stores: Vec<String> = deciding.iter().map(|store| format!("TiFlash {store}")).collect();
+        let command = shell::dump_logs(snapshot, &first.meta);
+        lines.push(text!(lang, "report-tiflash-depends", stores = list(lang, &stores), command));
+    }
     lines
 }
 
@@ -230,7 +261,7 @@ fn tiflash_repairs(forecasts: &[Forecast]) -> BTreeSet<TiflashRepair> {
     tables.filter_map(|table| table.tiflash).collect()
 }
 
-/// How TiFlash replicas come back, in a word or two.
+/// A word or two for a repair of TiFlash replicas.
 pub fn repair(repair: TiflashRepair, lang: Lang) -> &'static str {
     lang.text(match repair {
         TiflashRepair::Nothing => "report-tiflash-back",
@@ -241,12 +272,19 @@ pub fn repair(repair: TiflashRepair, lang: Lang) -> &'static str {
     })
 }
 
-/// What the sections are made of.
+/// Writes the sections of one plan.
 struct Page<'a> {
     snapshot: &'a Snapshot,
     plan: &'a Plan,
     forecasts: &'a [Forecast],
     lang: Lang,
+}
+
+impl<'a> Page<'a> {
+    fn new(report: &'a Report<'_>) -> Page<'a> {
+        let Report { input: snapshot, plan, forecasts, lang, .. } = report;
+        Page { snapshot, plan, forecasts, lang: *lang }
+    }
 }
 
 impl Page<'_> {
@@ -255,22 +293,24 @@ impl Page<'_> {
         Section { heading: self.lang.text(heading).to_owned(), lines }
     }
 
-    /// What was read.
+    /// The section that counts what was read, names the failed stores, and asks for missing input.
     fn read(&self) -> Section {
         let Page { snapshot, plan, lang, .. } = *self;
-        let mut found = read(snapshot, plan, lang);
+        let mut counts = read(snapshot, plan, lang);
         if !plan.failed.is_empty() {
             let failed: Vec<String> = plan.failed.iter().map(|id| self.store(*id)).collect();
-            found[0] =
-                text!(lang, "report-failed", stores = found[0], failed = list(lang, &failed));
+            // The first phrase counts the stores.
+            counts[0] =
+                text!(lang, "report-failed", stores = counts[0], failed = list(lang, &failed));
         }
-        let mut lines = vec![found.join(" · ")];
-        lines
-            .extend(plan.next_command(snapshot).map(|command| text!(lang, "report-next", command)));
+        let mut lines = vec![counts.join(" · ")];
+        if let Some(command) = plan.next_command(snapshot) {
+            lines.push(text!(lang, "report-next", command));
+        }
         self.section("report-read", lines)
     }
 
-    /// `TiKV 4`, or `store 4` where nobody said what it is.
+    /// `TiKV 4`, or `store 4` if its engine is unknown.
     fn store(&self, id: StoreId) -> String {
         match self.snapshot.stores.get(&id) {
             Some(store) => format!("{} {id}", store.meta.engine.name()),
@@ -282,29 +322,36 @@ impl Page<'_> {
         self.snapshot.name_of_table(id, self.lang)
     }
 
+    /// The numbered sections for a lost majority: which stores to bring back, what a recovery
+    /// loses, and what TiFlash needs afterwards.
     fn recovery(&self) -> Vec<Section> {
-        let is_decided = self.has_begun() || is_repeat(self.snapshot, self.plan);
-        let bring_back = (!is_decided).then(|| self.bring_back());
-        let mut sections: Vec<Section> = bring_back.into_iter().chain([self.recovered()]).collect();
+        let mut sections = Vec::new();
+        // Once a recovery has made the stores Tombstone, they cannot be brought back.
+        if !self.has_begun() && !is_repeat(self.snapshot, self.plan) {
+            sections.push(self.bring_back());
+        }
+        sections.push(self.recovered());
         let tiflash = self.tiflash(repairs(self.snapshot, self.forecasts, self.lang));
         sections.extend(tiflash.map(Section::in_capitals));
+
         for (section, number) in sections.iter_mut().zip(1..) {
             section.heading = format!("{number}. {}", section.heading);
         }
         sections
     }
 
-    /// What is left to do after a recovery. If PD shows that it has finished, the files tell more.
+    /// The section on what is left to do after a recovery.
     fn afterwards(&self) -> Section {
         let Page { snapshot, plan, lang, .. } = *self;
         let mut lines = Vec::new();
-        let finished = self.finished().filter(|_| plan.regions.lost() == 0);
-        if let Some(Progress { affected, .. }) = finished
+        // A finished recovery names the tables that it has affected.
+        if plan.regions.lost() == 0
+            && let Some(Progress { affected, .. }) = self.finished()
             && !affected.is_empty()
         {
             lines.push(text!(lang, "report-check", tables = self.tables_named(&affected)));
         }
-        // Where the names are known, the commands check the tables.
+        // Tables with known names are checked by the plan's commands.
         if snapshot.table_names.is_empty() || !plan.unnamed(snapshot).is_empty() {
             lines.push(text!(lang, "report-check-all"));
         }
@@ -313,34 +360,34 @@ impl Page<'_> {
         let mut section = self.section("report-afterwards", lines);
 
         // The route that deletes a Region from storage came with 7.3. PD: `server/api/router.go`.
-        // The knobs cannot tell, because 7.1 stands for 7.2 to 7.4.
+        // The release's behaviors cannot tell, because 7.1 stands for 7.2 to 7.4. If the version is
+        // unknown, give both commands.
         let is_old = snapshot.is_before((7, 3));
-        let mut delete = |key, place: &str| {
+        let mut add_delete_command = |key, place: &str| {
             let command = format!("curl -X DELETE {API}/admin/{place}/region/REGION_ID");
-            section
-                .lines
-                .push(Entry { command: Some(command), ..lang.text(key).to_owned().into() });
+            let text = lang.text(key).to_owned();
+            section.lines.push(Entry { text, rest: Vec::new(), command: Some(command) });
         };
         if is_old != Some(true) {
-            delete("report-delete-from-storage", "storage");
+            add_delete_command("report-delete-from-storage", "storage");
         }
         if is_old != Some(false) {
-            delete("report-delete-from-cache", "cache");
+            add_delete_command("report-delete-from-cache", "cache");
         }
         section
     }
 
-    /// Whether PD has carried out the command already that the plan is about.
+    /// Whether PD has already accepted the plan's recovery command.
     fn has_begun(&self) -> bool {
-        Progress::of(self.snapshot).is_some_and(|shown| shown.has_given_up)
+        Progress::of(self.snapshot).is_some_and(|progress| progress.has_given_up)
     }
 
     /// The recovery that PD shows, if it has finished.
     fn finished(&self) -> Option<Progress> {
-        Progress::of(self.snapshot).filter(|shown| shown.stage == RecoveryStage::Finished)
+        Progress::of(self.snapshot).filter(|progress| progress.stage == RecoveryStage::Finished)
     }
 
-    /// Which stores to bring back instead.
+    /// The section on which stores to bring back instead of a recovery.
     fn bring_back(&self) -> Section {
         let Page { plan, lang, .. } = *self;
         let all = plan.regions.lost();
@@ -354,6 +401,8 @@ impl Page<'_> {
             Some(1) => "report-bring-back-one",
             Some(_) => "report-bring-back-group",
         };
+
+        // First the sets of several stores that suffice together.
         let mut lines: Vec<Entry> = Vec::new();
         for group in sets.iter().filter(|group| 1 < group.len()) {
             let names: Vec<String> = group.iter().map(|id| self.store(*id)).collect();
@@ -362,12 +411,15 @@ impl Page<'_> {
         if !lines.is_empty() {
             lines.push(lang.text("report-alone").to_owned().into());
         }
+
+        // Then a table of how many Regions each store would save alone.
         let rows = alone.into_iter().map(|(id, count)| {
             let address = self.snapshot.stores.get(&id).map(|store| store.meta.address.clone());
             let regained = text!(lang, "report-regained", count, all);
             vec![self.store(id), address.unwrap_or_default(), regained]
         });
         lines.extend(self.rows(rows.collect()));
+
         let start_again = crate::start_again(self.snapshot, plan);
         if !start_again.is_empty() {
             lines.extend([Entry::default(), how_to_start(&start_again[0], lang).into()]);
@@ -376,7 +428,7 @@ impl Page<'_> {
         Section { heading: lang.text(heading).to_owned(), lines }
     }
 
-    /// What a recovery does to the Regions and the tables.
+    /// The section on what a recovery does to the Regions and the tables.
     fn recovered(&self) -> Section {
         let Page { plan, lang, .. } = *self;
         let kept = plan.regions.untouched + plan.regions.degraded;
@@ -391,36 +443,51 @@ impl Page<'_> {
         ];
         let counts = counts.into_iter().filter(|(count, _)| 0 < *count);
         let mut lines: Vec<String> = counts.map(|(_, line)| line).collect();
+
         lines.extend(course(self.snapshot, plan, self.forecasts, lang));
         let steps = PlannedCommand::all(self.snapshot, plan, None);
         if steps.contains(&PlannedCommand::AutoDetect) {
             lines.push(lang.text("report-auto-detect").to_owned());
         }
+
         let mut lines: Vec<Entry> = lines.into_iter().map(Entry::from).collect();
+        // The first row holds the column titles.
         let rows = self.tables();
         if 1 < rows.len() {
             lines.push(Entry::default());
             lines.extend(self.rows(rows));
         }
-        let mut commands = steps.iter().filter(|step| step.gives_up()).map(PlannedCommand::command);
-        let command = commands.next().unwrap_or_else(|| "unsafe remove-failed-stores".to_owned());
-        let heading = match self.has_begun() {
-            true => lang.text("report-recovery-begun").to_owned(),
-            false if !Warning::against_recovery(plan).is_empty() => {
-                lang.text("report-recovery-withheld").to_owned()
-            }
-            false if is_repeat(self.snapshot, plan) => {
-                text!(lang, "report-recovery-again", command)
-            }
-            false => text!(lang, "report-recovery", command),
-        };
-        Section { heading, lines }
+        Section { heading: self.losses_heading(&steps), lines }
     }
 
-    /// How the recovery as a whole goes on a release.
+    /// The heading for the losses of the recovery with these `steps`, which says whether it has
+    /// begun, is not advised, or is a retry.
+    fn losses_heading(&self, steps: &[PlannedCommand]) -> String {
+        let Page { snapshot, plan, lang, .. } = *self;
+        if self.has_begun() {
+            return lang.text("report-recovery-begun").to_owned();
+        }
+        if !Warning::against_recovery(plan).is_empty() {
+            return lang.text("report-recovery-withheld").to_owned();
+        }
+
+        let command = match steps.iter().find(|step| step.gives_up()) {
+            Some(step) => step.command(),
+            None => "unsafe remove-failed-stores".to_owned(),
+        };
+        if is_repeat(snapshot, plan) {
+            text!(lang, "report-recovery-again", command)
+        } else {
+            text!(lang, "report-recovery", command)
+        }
+    }
+
+    /// Says whether the recovery finishes on one release, which tables stay unavailable, and which
+    /// Regions were not simulated.
     fn course(&self, forecast: &Forecast) -> Vec<String> {
         let Forecast { fails, takes_s, unusual, tables, .. } = forecast;
-        let (lang, release) = (self.lang, self.snapshot.name_of(forecast.release));
+        let lang = self.lang;
+        let release = self.snapshot.name_of(forecast.release);
         let mut lines = vec![match forecast.risk(self.snapshot) {
             Some(risk) => risk.text(lang),
             None if *fails == Chance::Always => {
@@ -428,67 +495,76 @@ impl Page<'_> {
             }
             None => text!(lang, "report-finishes", release, seconds = takes_s),
         }];
+
         let unavailable = tables.iter().filter(|(_, table)| Frequency::Never < table.unavailable);
         let unavailable: Vec<TableId> = unavailable.map(|(id, _)| *id).collect();
         if !unavailable.is_empty() {
             let tables = self.tables_named(&unavailable);
             lines.push(text!(lang, "report-unavailable", release, tables));
         }
+
         if !unusual.is_empty() {
-            let (count, regions) = (unusual.len(), list(lang, unusual));
+            let count = unusual.len();
+            let regions = list(lang, unusual);
             lines.push(text!(lang, "report-not-simulated", release, count, regions));
         }
         lines
     }
 
-    /// The tables that lose something, or whose TiFlash replicas need help, the worst first.
+    /// The cells of the table of losses: the titles, then a row for each table that loses something
+    /// or needs a TiFlash repair, the worst first. Each release with TiFlash results has a column.
     fn tables(&self) -> Vec<Vec<String>> {
         let lang = self.lang;
-        let with_tiflash = Vec::from_iter(self.forecasts.iter().filter(|it| it.has_tiflash()));
+        let with_tiflash =
+            Vec::from_iter(self.forecasts.iter().filter(|forecast| forecast.has_tiflash()));
         let forecasts = || with_tiflash.iter().copied();
         let titles = ["report-column-table", "report-column-hit", "report-column-emptied"];
         let mut titles: Vec<String> = titles.map(|key| lang.text(key).to_owned()).into();
         titles.extend(forecasts().map(|forecast| {
             text!(lang, "report-column-tiflash", release = self.snapshot.name_of(forecast.release))
         }));
-        let of_table = |table: &TableLoss, forecast: &Forecast| {
+
+        let repair_of = |table: &TableLoss, forecast: &Forecast| {
             forecast.tables.get(&table.id).and_then(|table| table.tiflash)
         };
         let needs_help = |table: &TableLoss| {
-            let repairs = forecasts().filter_map(|forecast| of_table(table, forecast));
+            let repairs = forecasts().filter_map(|forecast| repair_of(table, forecast));
             repairs.max().is_some_and(|repair| TiflashRepair::Nothing < repair)
         };
         let tables = self.plan.tables.iter();
-        let mut hit: Vec<&TableLoss> =
-            tables.filter(|table| 0 < table.hit || needs_help(table)).collect();
-        hit.order_by_key(|table| std::cmp::Reverse((table.emptied, table.hit)));
-        let rows = hit.into_iter().map(|table| {
-            let TableLoss { id, regions, hit, emptied, .. } = table;
-            let hit = text!(lang, "report-of", count = hit, all = regions);
-            let mut row = vec![self.table(*id), hit, emptied.to_string()];
-            row.extend(forecasts().map(|forecast| {
-                of_table(table, forecast).map_or("–", |found| repair(found, lang)).to_owned()
-            }));
-            row
-        });
+        let mut affected: Vec<&TableLoss> =
+            tables.filter(|table| table.hit > 0 || needs_help(table)).collect();
+        affected.order_by_key(|table| std::cmp::Reverse((table.emptied, table.hit)));
+
+        let mut rows = vec![titles];
+        for table in affected {
+            let hit = text!(lang, "report-of", count = table.hit, all = table.regions);
+            let mut row = vec![self.table(table.id), hit, table.emptied.to_string()];
+            for forecast in forecasts() {
+                let label = repair_of(table, forecast).map_or("–", |needed| repair(needed, lang));
+                row.push(label.to_owned());
+            }
+            rows.push(row);
+        }
+
         let outside = self.plan.outside_tables;
-        let outside = (0 < outside.hit).then(|| {
+        if outside.hit > 0 {
             let hit = text!(lang, "report-of", count = outside.hit, all = outside.regions);
             let name = lang.text("report-outside-tables").to_owned();
             let mut row = vec![name, hit, outside.emptied.to_string()];
             row.extend(forecasts().map(|_| "–".to_owned()));
-            row
-        });
-        [titles].into_iter().chain(rows).chain(outside).collect()
+            rows.push(row);
+        }
+        rows
     }
 
-    /// What the TiFlash replicas need: how they come back, and which tables want more of them than
-    /// there will be stores for.
+    /// The section on TiFlash: the tables that want more replicas than there will be stores, the
+    /// explanations of `repairs`, and the tables that are reset to be safe. `None` if it is empty.
     fn tiflash(&self, repairs: Vec<String>) -> Option<Section> {
         let Page { snapshot, plan, lang, .. } = *self;
         let left = plan.left(Engine::TiFlash);
-        let wanting = snapshot.tiflash_replicas.iter().filter(|(_, wanted)| left < **wanted);
-        let tables: Vec<TableId> = wanting.map(|(table, _)| *table).collect();
+        let with_too_many = snapshot.tiflash_replicas.iter().filter(|(_, wanted)| left < **wanted);
+        let tables: Vec<TableId> = with_too_many.map(|(table, _)| *table).collect();
         let mut lines = Vec::new();
         if !tables.is_empty() {
             lines.push(text!(
@@ -499,7 +575,8 @@ impl Page<'_> {
             ));
         }
         lines.extend(repairs);
-        let found = tiflash_repairs(self.forecasts);
+
+        let simulated_repairs = tiflash_repairs(self.forecasts);
         let resets = match plan.regions.lost() {
             0 => Resets::default(),
             _ => Resets::of(snapshot, plan, self.forecasts.first()),
@@ -508,12 +585,15 @@ impl Page<'_> {
         if !assumed.is_empty() {
             lines.push(text!(lang, "report-tiflash-assumed", tables = self.tables_named(&assumed)));
         }
-        let is_reset = [TiflashRepair::Reset, TiflashRepair::ResetAndWait];
-        let needs_reset = !assumed.is_empty() || is_reset.iter().any(|one| found.contains(one));
+
+        // Ask for the input that would make the advice more exact.
+        let reset_repairs = [TiflashRepair::Reset, TiflashRepair::ResetAndWait];
+        let needs_reset = !assumed.is_empty()
+            || reset_repairs.iter().any(|repair| simulated_repairs.contains(repair));
         if snapshot.tiflash_replicas.is_empty() && needs_reset {
             lines.push(lang.text("report-tiflash-add-numbers").to_owned());
         }
-        if snapshot.rules.is_empty() && !found.is_empty() {
+        if snapshot.rules.is_empty() && !simulated_repairs.is_empty() {
             lines.push(lang.text("report-tiflash-add-rules").to_owned());
         }
         (!lines.is_empty()).then(|| self.section("report-tiflash", lines))
@@ -524,7 +604,7 @@ impl Page<'_> {
         list(self.lang, &names)
     }
 
-    /// What the loss of something else would cost a cluster in which every Region has its majority.
+    /// The sections for a plan in which no Region is known to have lost its majority.
     fn healthy(&self) -> Vec<Section> {
         let Page { snapshot, plan, lang, .. } = *self;
         if snapshot.stores.is_empty() || snapshot.regions.is_empty() {
@@ -532,23 +612,29 @@ impl Page<'_> {
             let afterwards = self.finished().map(|_| self.afterwards().in_capitals());
             return [no_data].into_iter().chain(afterwards).collect();
         }
-        let heading = match plan.verdict(snapshot) {
-            _ if !plan.majority_in_doubt.is_empty() => "report-loss-in-doubt",
-            _ if plan.has_majorities_after_return(snapshot) => "report-no-loss-then",
-            Majorities::NoMajorityLost => "report-no-loss",
-            _ if !plan.without_leader.is_empty() => "report-no-leader",
-            _ if snapshot.is_complete() || snapshot.problems.iter().any(Problem::hides_stores) => {
-                "report-loss-in-doubt"
-            }
-            Majorities::MajorityLost | Majorities::NotEnoughData => "report-no-loss-seen",
+
+        // The heading says how sure it is that nothing is lost.
+        let heading = if !plan.majority_in_doubt.is_empty() {
+            "report-loss-in-doubt"
+        } else if plan.has_majorities_after_return(snapshot) {
+            "report-no-loss-then"
+        } else if plan.verdict(snapshot) == Majorities::NoMajorityLost {
+            "report-no-loss"
+        } else if !plan.without_leader.is_empty() {
+            "report-no-leader"
+        } else if snapshot.is_complete() || snapshot.problems.iter().any(Problem::hides_stores) {
+            "report-loss-in-doubt"
+        } else {
+            "report-no-loss-seen"
         };
-        let is_afterwards = self.finished().is_some();
-        let lines = match plan.regions.degraded {
-            count @ 1.. if !is_afterwards => vec![text!(lang, "report-degraded", count)],
-            _ => Vec::new(),
-        };
+        let is_after_recovery = self.finished().is_some();
+        let mut lines = Vec::new();
+        if plan.regions.degraded > 0 && !is_after_recovery {
+            lines.push(text!(lang, "report-degraded", count = plan.regions.degraded));
+        }
+
         let mut sections = vec![self.section(heading, lines)];
-        if is_afterwards {
+        if is_after_recovery {
             sections.push(self.afterwards().in_capitals());
         }
         sections.extend(self.tiflash(Vec::new()).map(Section::in_capitals));
@@ -556,21 +642,25 @@ impl Page<'_> {
         sections
     }
 
-    /// The cost of further failures, and the labels that do not fit.
+    /// The sections on the cost of further failures, and on mistakes in the location labels.
     fn risks(&self) -> Vec<Section> {
         let Page { snapshot, plan, lang, .. } = *self;
         let mut sections = Vec::new();
         let levels = plan.tolerance(snapshot);
         if !levels.is_empty() {
-            let (down, pending) = (&plan.with_down_voter, &plan.with_pending_voter);
-            let down = (!down.is_empty())
-                .then(|| text!(lang, "report-down-voters", regions = list(lang, down)));
-            let pending = (!pending.is_empty())
-                .then(|| text!(lang, "report-pending-voters", regions = list(lang, pending)));
-            let late = down.into_iter().chain(pending).map(Entry::from);
-            let lines = late.chain(levels.iter().flat_map(|level| self.level(level))).collect();
+            let mut lines: Vec<Entry> = Vec::new();
+            if !plan.with_down_voter.is_empty() {
+                let regions = list(lang, &plan.with_down_voter);
+                lines.push(text!(lang, "report-down-voters", regions).into());
+            }
+            if !plan.with_pending_voter.is_empty() {
+                let regions = list(lang, &plan.with_pending_voter);
+                lines.push(text!(lang, "report-pending-voters", regions).into());
+            }
+            lines.extend(levels.iter().flat_map(|level| self.level(level)));
             sections.push(Section { heading: lang.text("report-tolerance").to_owned(), lines });
         }
+
         let labels = tolerance::mislabeled(snapshot);
         if !labels.is_empty() {
             let lines = labels.iter().map(|label| label.text(lang)).collect();
@@ -579,6 +669,7 @@ impl Page<'_> {
         sections
     }
 
+    /// The lines for one level, such as zones: the costliest single failures, and the worst pair.
     fn level(&self, level: &Level) -> Vec<Entry> {
         let lang = self.lang;
         let label = match level.label.as_deref() {
@@ -587,33 +678,37 @@ impl Page<'_> {
             Some(label) => label,
         };
         let loss = |Loss { groups, regions, tables }: &Loss| {
-            let tables = match tables.is_empty() {
-                true => String::new(),
-                false => format!(" ({})", self.tables_named(tables)),
+            let tables = if tables.is_empty() {
+                String::new()
+            } else {
+                format!(" ({})", self.tables_named(tables))
             };
             text!(lang, "report-would-lose", label, groups = groups.join(" + "), regions, tables)
         };
+
         let mut lines = self.first(WORST, level.one.iter().map(loss).collect());
         if lines.is_empty() {
             lines.push(text!(lang, "report-any-one", label, count = level.groups).into());
         }
-        lines.extend(level.two.first().map(|worst| {
-            let worst = loss(worst);
-            Entry::from(text!(lang, "report-worst-two", pairs = level.two.len(), worst))
-        }));
+        if let Some(worst) = level.two.first() {
+            let pairs = level.two.len();
+            lines.push(text!(lang, "report-worst-two", pairs, worst = loss(worst)).into());
+        }
         lines
     }
 
-    /// So many lines, and one that stands for the rest.
+    /// Keeps the first `count` lines, and folds the rest into one more.
     fn first(&self, count: usize, mut lines: Vec<String>) -> Vec<Entry> {
         let rest = lines.split_off(count.min(lines.len()));
-        let more = rest.len();
-        let text = text!(self.lang, "report-more", more);
-        let last = (0 < more).then_some(Entry { text, rest, command: None });
-        lines.into_iter().map(Entry::from).chain(last).collect()
+        let mut entries: Vec<Entry> = lines.into_iter().map(Entry::from).collect();
+        if !rest.is_empty() {
+            let text = text!(self.lang, "report-more", more = rest.len());
+            entries.push(Entry { text, rest, command: None });
+        }
+        entries
     }
 
-    /// The rows with their columns below each other.
+    /// Pads the cells so that the columns line up, and folds the rows beyond the limit.
     fn rows(&self, rows: Vec<Vec<String>>) -> Vec<Entry> {
         let widest = |column: usize| rows.iter().map(|row| row[column].width()).max().unwrap_or(0);
         let widths: Vec<usize> = (0..rows.first().map_or(0, Vec::len)).map(widest).collect();
@@ -628,6 +723,7 @@ impl Page<'_> {
 }
 
 impl Mislabeled {
+    /// The sentence that the operator reads.
     pub fn text(&self, lang: Lang) -> String {
         match self {
             Mislabeled::Missing { label, stores } => {

@@ -1,4 +1,5 @@
-//! Advice: the cures that have helped in a copy of the cluster.
+//! Finds *advice* for a simulated cluster: commands that have made a copy of it healthy. One
+//! *attempt* assumes that stopped stores can be started again, and a second that they are lost.
 
 use ::commands::Request;
 use sim::health::Scope;
@@ -7,11 +8,11 @@ use sim::{Cluster, Command, Replay, StoreId};
 use super::Stopped;
 use super::attempt::Attempt;
 
-/// What to do, and what came of it in a copy of the cluster: the health check found nothing more.
+/// The steps that made a copy of the cluster pass the health check, and their cost.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Advice {
-    /// The commands and waits. It takes a second to type a command, which is not part of any wait.
-    /// None where time is all that is missing.
+    /// The commands and waits; empty if time alone helps. Typing a command takes a second, which is
+    /// not part of any wait.
     pub steps: Vec<Request>,
     /// How long it took altogether, in simulated milliseconds.
     pub takes_ms: u64,
@@ -21,7 +22,7 @@ pub struct Advice {
     pub lost_writes: u64,
 }
 
-/// Looks for advice, slice by slice, so that a page can go on meanwhile.
+/// Searches for advice in slices of work, so that a page stays responsive.
 pub struct Advisor {
     scope: Scope,
     replay: Replay,
@@ -46,7 +47,7 @@ impl Advice {
 }
 
 impl Advisor {
-    /// Advice on what is wrong with a part of the cluster as it is now.
+    /// Starts a search for advice on the issues within `scope` that the cluster has now.
     pub fn new(cluster: &Cluster, scope: Scope) -> Advisor {
         let replay = Replay::of(cluster);
         let is_loss_possible = cluster.stores().any(|store| {
@@ -60,7 +61,7 @@ impl Advisor {
         Advisor { scope, replay, is_loss_possible, attempt, found: Vec::new() }
     }
 
-    /// What has helped so far: first what gives up nothing that can return.
+    /// The advice found so far. Advice that starts stopped stores comes first.
     pub fn found(&self) -> &[Advice] {
         &self.found
     }
@@ -70,13 +71,17 @@ impl Advisor {
         self.attempt.is_some()
     }
 
-    /// Goes on, but lets no more than so many things happen. Returns whether there is more to try.
-    pub fn work(&mut self, mut left: usize) -> bool {
+    /// Continues the search for at most `budget` simulation events. Returns whether there is more
+    /// to try.
+    pub fn work(&mut self, mut budget: usize) -> bool {
         let Some(attempt) = &mut self.attempt else { return false };
-        let Some(has_helped) = attempt.work(&mut left) else { return true };
+        let Some(has_helped) = attempt.work(&mut budget) else { return true };
         if has_helped {
             self.found.push(attempt.advice());
         }
+
+        // If all advice so far relies on starting stores, or there is none, try again as if they
+        // were lost.
         let is_first = attempt.stopped == Stopped::Return;
         self.attempt = None;
         if is_first && self.is_loss_possible && self.found.iter().all(Advice::starts_stores) {

@@ -1,9 +1,9 @@
-//! The cures of the diagnosis for a simulated cluster, as `precheck`, *Why?* and the playground
-//! offer them.
+//! The diagnosis's *cures*, the steps that end a finding, for a simulated cluster: `precheck`,
+//! *Why?* and the playground offer them.
 //!
 //! Nothing here chooses a cure for a finding: [`crate::findings`] does, as for a real cluster. This
-//! module adds only what a simulation alone can do, such as `heal`. An [`Advisor`] tries the cures
-//! in a copy of the cluster.
+//! module adds only what a simulation alone can do, such as `heal`. Start at [`playable_cures`]. An
+//! [`Advisor`] tries those cures in a copy of the cluster.
 
 mod advisor;
 mod attempt;
@@ -11,6 +11,7 @@ mod input;
 mod requests;
 
 use ::commands::Request;
+use cluster_files::Snapshot;
 use sim::command::MachineCommand;
 use sim::health::{Code, Diagnosis, Facts, Process, Severity};
 use sim::sorted::Order;
@@ -21,15 +22,17 @@ pub use advisor::{Advice, Advisor};
 
 use crate::Plan;
 use crate::cure::commands::PlannedCommand;
-use crate::findings::{Context, Finding, by_cause};
+use crate::findings::{CodeTraits, Context, Cure, Finding, by_cause};
 
 /// A cure that a simulated cluster can carry out now.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PlayableCure {
+    /// The finding that it cures.
     pub code: Code,
     pub stores: Vec<StoreId>,
     /// The Regions of that finding, ascending.
     pub regions: Vec<RegionId>,
+    /// The stores that it takes out of the cluster for good.
     pub gives_up: Vec<StoreId>,
     /// The steps as `diagnose` prints them; none if only a simulation has this cure.
     pub steps: Vec<PlannedCommand>,
@@ -37,7 +40,7 @@ pub struct PlayableCure {
     pub requests: Vec<Request>,
 }
 
-/// What is assumed of stopped stores that still have their disks.
+/// An assumption about the stopped stores that still have their disks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Stopped {
     /// They can be started again.
@@ -60,56 +63,77 @@ pub fn playable_cures(cluster: &Cluster, stopped: Stopped) -> Vec<PlayableCure> 
         )];
     }
     let mut facts = cluster.facts();
-    let mut all = Vec::from_iter(resume(&facts));
+    let mut playable_cures = Vec::from_iter(resume(&facts));
     if !cluster.pd().is_serving() {
-        return all;
+        return playable_cures;
     }
 
     // The rules judge the simulation's own facts. The cures read the rest as if from files.
     let destroyed = with_destroyed_peers(&facts);
     if let Some(recovery) = &mut facts.recovery {
-        (recovery.named, recovery.destroyed) = (cluster.replaced().collect(), destroyed);
+        recovery.named = cluster.replaced().collect();
+        recovery.destroyed = destroyed;
     }
-    let input = input::of(cluster, &facts);
-    let plan = Plan::of(&input, Some(&facts.failed_stores()));
+    let snapshot = input::of(cluster, &facts);
+
+    let player = requests::Player { cluster, snapshot: &snapshot, stopped };
+    for Finding { code, stores, regions, cures, .. } in explain_faults(&snapshot, &facts) {
+        for cure in cures {
+            if let Some(requests) = player.requests(&cure) {
+                let Cure { gives_up, steps, .. } = cure;
+                playable_cures.push(PlayableCure {
+                    code,
+                    stores,
+                    regions,
+                    gives_up,
+                    steps,
+                    requests,
+                });
+                break;
+            }
+        }
+    }
+    playable_cures.order_by_key(PlayableCure::rank);
+    playable_cures
+}
+
+/// The findings of a simulated cluster that are more than notes, with their cures.
+fn explain_faults(snapshot: &Snapshot, facts: &Facts<'_>) -> Vec<Finding> {
+    let plan = Plan::of(snapshot, Some(&facts.failed_stores()));
     let mut recovery = Vec::new();
     if !plan.recovery.steps.is_empty() {
-        recovery = PlannedCommand::recover(&input, &plan, facts.recovery.as_ref());
+        recovery = PlannedCommand::recover(snapshot, &plan, facts.recovery.as_ref());
     }
-    let diagnosis = Diagnosis::of(&facts);
+
+    let diagnosis = Diagnosis::of(facts);
+    // Only the cures' commands are used, so the language does not matter.
     let context = Context {
-        input: &input,
-        facts: &facts,
+        snapshot,
+        facts,
         diagnosis: &diagnosis,
         plan: &plan,
         recovery: &recovery,
         lang: Lang::En,
     };
-    let faults = diagnosis.findings.iter().filter(|it| it.code.severity() > Severity::Note);
-    let findings = by_cause(faults.map(|found| context.without_evidence(found)).collect());
-
-    let player = requests::Player { cluster, input: &input, stopped };
-    for Finding { code, stores, regions, cures, .. } in findings {
-        let playable = cures.into_iter().find_map(|cure| Some((player.requests(&cure)?, cure)));
-        if let Some((requests, cure)) = playable {
-            let (gives_up, steps) = (cure.gives_up, cure.steps);
-            all.push(PlayableCure { code, stores, regions, gives_up, steps, requests });
-        }
-    }
-    all.order_by_key(PlayableCure::rank);
-    all
+    let faults = diagnosis
+        .findings
+        .iter()
+        .filter(|observation| observation.code.severity() > Severity::Note);
+    by_cause(faults.map(|observation| context.without_evidence(observation)).collect())
 }
 
-/// The Regions with a member that its store has destroyed, ascending.
+/// The Regions with a peer that its store has destroyed, ascending.
 fn with_destroyed_peers(facts: &Facts<'_>) -> Vec<RegionId> {
-    let regions = facts.regions.iter().map(|known| known.region);
-    let regions = regions.filter(|it| it.peers.iter().any(|peer| facts.peer(peer.id).is_destroyed));
+    let regions = facts.regions.iter().map(|facts| facts.region);
+    let regions =
+        regions.filter(|region| region.peers.iter().any(|peer| facts.peer(peer.id).is_destroyed));
     let mut ids = Vec::from_iter(regions.map(|region| region.id));
     ids.order();
     ids
 }
 
-/// Ends the pause of processes. To the rules they are down, and no real command ends that fault.
+/// The cure that resumes paused processes, or else a store that does not apply its log. The health
+/// rules count both as down, but no real command ends these faults.
 fn resume(facts: &Facts<'_>) -> Option<PlayableCure> {
     let in_state = |process| {
         let stores = facts.stores.values().filter(|store| store.process == Some(process));
@@ -120,12 +144,14 @@ fn resume(facts: &Facts<'_>) -> Option<PlayableCure> {
         let command = Command::Machine(MachineCommand::Resume(paused.clone()));
         return Some(PlayableCure::of_simulation(Code::StoreDown, paused, command));
     }
-    let held = *in_state(Process::NotApplying).first()?;
-    let command = Command::Machine(MachineCommand::ResumeApply(held));
-    Some(PlayableCure::of_simulation(Code::StoreDown, vec![held], command))
+
+    let not_applying = *in_state(Process::NotApplying).first()?;
+    let command = Command::Machine(MachineCommand::ResumeApply(not_applying));
+    Some(PlayableCure::of_simulation(Code::StoreDown, vec![not_applying], command))
 }
 
 impl PlayableCure {
+    /// A cure of one command, which has no counterpart in a real cluster.
     fn of_simulation(code: Code, stores: Vec<StoreId>, command: Command) -> PlayableCure {
         PlayableCure {
             code,
@@ -139,18 +165,11 @@ impl PlayableCure {
 
     /// Whether it only brings processes, links or disk space back. That may be all that it takes.
     pub fn restores(&self) -> bool {
-        use Code::{
-            DiskFull, NetworkFault, NoMajority, PdMemberDown, PdUnavailable, RecoveryHangs,
-            StoreBlacklisted, StoreDown, StoreUnregistered,
-        };
-        let of_machines =
-            [PdUnavailable, PdMemberDown, NoMajority, RecoveryHangs, StoreDown, DiskFull];
-        let of_links = [NetworkFault, StoreBlacklisted, StoreUnregistered];
-        self.gives_up.is_empty()
-            && (of_machines.contains(&self.code) || of_links.contains(&self.code))
+        self.gives_up.is_empty() && CodeTraits::from_code(self.code).cure_restores
     }
 
-    /// Outages come before the settings that hold PD back, and those before PD's own work.
+    /// Lower is more urgent: restoring machines, then ending outages, then the settings that hold
+    /// PD back, then the rest.
     fn rank(&self) -> u8 {
         if self.restores() {
             0

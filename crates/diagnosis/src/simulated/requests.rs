@@ -1,4 +1,5 @@
-//! A cure as commands and waits, with what only the simulation knows of disks and links.
+//! Translates a cure's steps into *requests*: the commands and waits of a simulated cluster. Manual
+//! steps, such as repairing the network, become commands that end the injected fault.
 
 use ::commands::Request;
 use cluster_files::Snapshot;
@@ -18,7 +19,7 @@ use crate::findings::Cure;
 /// Turns cures into requests for one cluster at one moment.
 pub(super) struct Player<'a> {
     pub(super) cluster: &'a Cluster,
-    pub(super) input: &'a Snapshot,
+    pub(super) snapshot: &'a Snapshot,
     pub(super) stopped: Stopped,
 }
 
@@ -26,7 +27,8 @@ impl Player<'_> {
     /// The commands and waits of a cure. `None` if it cannot be carried out, if it would give up a
     /// store that runs, or if it only waits.
     pub(super) fn requests(&self, cure: &Cure) -> Option<Vec<Request>> {
-        let has_process = |id: &StoreId| self.cluster.store(*id).is_some_and(|it| it.has_process());
+        let has_process =
+            |id: &StoreId| self.cluster.store(*id).is_some_and(|store| store.has_process());
         if cure.gives_up.iter().any(has_process) {
             return None;
         }
@@ -39,16 +41,19 @@ impl Player<'_> {
         requests.iter().any(|request| matches!(request, Request::Command(_))).then_some(requests)
     }
 
+    /// The requests for one step; `None` if it cannot be carried out.
     fn of_step(&self, step: &PlannedCommand) -> Option<Vec<Request>> {
-        // The operator at a real cluster finds out by trying which stores start.
+        // Start and await only the stores that can return. A real operator finds that out by
+        // trying.
         let returning = |stores: &[StoreId]| {
             let stores = Vec::from_iter(stores.iter().copied().filter(|id| self.can_return(*id)));
             if stores.is_empty() { None } else { Some(stores) }
         };
+
         if let Some(Task::Start(stores)) = step.task() {
             let stores = returning(stores)?;
             let mut requests = self.mount(&stores);
-            requests.extend(self.typed(&Task::Start(stores).on(self.input))?);
+            requests.extend(self.typed(&Task::Start(stores).on(self.snapshot))?);
             return Some(requests);
         }
         if let PlannedCommand::Await(Wait::Up(stores)) = step {
@@ -63,25 +68,29 @@ impl Player<'_> {
         self.typed(step)
     }
 
-    /// A step as the console reads it.
+    /// Prints a step as console lines, and parses those into requests.
     fn typed(&self, step: &PlannedCommand) -> Option<Vec<Request>> {
-        let table = |id: TableId| self.input.table_names.get(&id).cloned();
+        let table = |id: TableId| self.snapshot.table_names.get(&id).cloned();
         // The hosts of a second scale-out must differ from those of the first.
-        let is_taken = self.cluster.stores().any(|it| it.meta().address.starts_with(NEW_HOST));
-        let other = format!("{NEW_HOST}{}_", self.cluster.stores().count());
-        let host_prefix = if is_taken { other.as_str() } else { NEW_HOST };
-        let lines = Stage { input: self.input, table: &table, host_prefix }.lines(step)?;
+        let is_taken =
+            self.cluster.stores().any(|store| store.meta().address.starts_with(NEW_HOST));
+        let unique_prefix = format!("{NEW_HOST}{}_", self.cluster.stores().count());
+        let host_prefix = if is_taken { unique_prefix.as_str() } else { NEW_HOST };
+        let lines = Stage { input: self.snapshot, table: &table, host_prefix }.lines(step)?;
         lines.iter().map(|line| ::commands::parse(line).ok()).collect()
     }
 
     /// Whether a stopped store brings its replicas back when it is started.
     fn can_return(&self, id: StoreId) -> bool {
         self.stopped == Stopped::Return
-            && self.cluster.store(id).is_some_and(|it| !it.has_process() && !it.has_lost_disk())
+            && self
+                .cluster
+                .store(id)
+                .is_some_and(|store| !store.has_process() && !store.has_lost_disk())
             && self.cluster.replaced().all(|replaced| replaced != id)
     }
 
-    /// Mounts those disks of these stores that are not mounted.
+    /// The commands that mount the unmounted disks of these stores.
     fn mount(&self, stores: &[StoreId]) -> Vec<Request> {
         let stores = stores.iter().filter_map(|id| self.cluster.store(*id));
         let unmounted = stores.filter(|store| store.is_unmounted());
@@ -89,9 +98,11 @@ impl Player<'_> {
         commands.map(|command| Request::Command(Command::Machine(command))).collect()
     }
 
-    /// Ends the cuts at these stores, or without any, their delays and message faults.
+    /// The commands that heal the cut links of these stores or, if there are none, their delays and
+    /// message faults.
     fn heal(&self, stores: &[StoreId]) -> Vec<Request> {
-        let (mut cuts, mut others) = (Vec::new(), Vec::new());
+        let mut cuts = Vec::new();
+        let mut others = Vec::new();
         for fault in self.cluster.faults() {
             match fault {
                 Fault::Cut(links) => cuts.push(links),
@@ -104,18 +115,20 @@ impl Player<'_> {
                 | Fault::Clock(..) => {}
             }
         }
-        let is_theirs = |links: &Links| {
+
+        let touches_stores = |links: &Links| {
             let mut nodes = links.from.iter().chain(&links.to);
             nodes.any(|node| matches!(node, Node::Store(store) if stores.contains(store)))
         };
-        cuts.retain(is_theirs);
-        others.retain(is_theirs);
+        cuts.retain(touches_stores);
+        others.retain(touches_stores);
         let broken = if cuts.is_empty() { others } else { cuts };
         let heal = |links| Request::Command(Command::Heal(Some(links)));
         grouped(broken).into_iter().map(heal).collect()
     }
 
-    /// Deletes the other files on a disk. Without any, only a larger disk helps.
+    /// The command that frees a disk: it deletes the injected files or, without any, doubles the
+    /// disk, to at least 100 GiB.
     fn free_disk(&self, store: StoreId) -> Option<Request> {
         let is_filled = |fault: &Fault| matches!(fault, Fault::FilledDisk(id, _) if *id == store);
         let command = if self.cluster.faults().iter().any(is_filled) {
@@ -129,19 +142,20 @@ impl Player<'_> {
     }
 }
 
-/// The same links in few groups, each in both directions.
-fn grouped(all: Vec<Links>) -> Vec<Links> {
-    let mut by_start: SortedMap<Node, SortedSet<Node>> = SortedMap::new();
-    for links in all {
+/// Merges links into few groups, each in both directions: nodes with the same targets share a
+/// group.
+fn grouped(links_to_merge: Vec<Links>) -> Vec<Links> {
+    let mut targets_by_source: SortedMap<Node, SortedSet<Node>> = SortedMap::new();
+    for links in links_to_merge {
         for from in links.from {
-            by_start.entry(from).or_default().extend(links.to.iter().copied());
+            targets_by_source.entry(from).or_default().extend(links.to.iter().copied());
         }
     }
-    let mut by_ends: SortedMap<SortedSet<Node>, Vec<Node>> = SortedMap::new();
-    for (from, to) in by_start {
-        by_ends.entry(to).or_default().push(from);
+    let mut sources_by_targets: SortedMap<SortedSet<Node>, Vec<Node>> = SortedMap::new();
+    for (from, to) in targets_by_source {
+        sources_by_targets.entry(to).or_default().push(from);
     }
     let links =
         |(to, from)| Links { from, to: Vec::from_iter::<SortedSet<_>>(to), both_ways: true };
-    by_ends.into_iter().map(links).collect()
+    sources_by_targets.into_iter().map(links).collect()
 }

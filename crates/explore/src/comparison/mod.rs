@@ -1,4 +1,8 @@
-//! One run in every release: the releases in groups that end alike, and what lies between them.
+//! Plays one run in every release, and groups the releases by how the run ends.
+//!
+//! An outcome is a set of *facts*, such as "table t is unavailable". A *boundary* lies between two
+//! neighboring releases whose facts differ because of a release behavior, and not because of the
+//! seed. Start at [`Comparison`]; `question.rs` turns it into a yes-or-no question per release.
 
 mod question;
 mod question_views;
@@ -23,17 +27,17 @@ pub use rows::{Bar, Row, is_lts};
 pub struct Comparison {
     /// The groups, in the order of their oldest releases.
     pub groups: Vec<Group>,
-    /// The places at which neighbors in [`Release::ALL`] end differently.
+    /// The pairs of neighbors in [`Release::ALL`] whose outcomes differ.
     pub boundaries: Vec<Boundary>,
 }
 
-/// Releases in which a run ends alike.
+/// Releases in which a run has the same outcome.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Group {
     /// The releases, oldest first.
     pub releases: Vec<Release>,
     pub outcome: Outcome,
-    /// The facts of the outcome that some seeds did not have.
+    /// The facts of the outcome that occur with some seeds only.
     pub by_luck: SortedSet<Fact>,
 }
 
@@ -42,15 +46,15 @@ pub struct Group {
 pub struct Boundary {
     /// The older release.
     pub from: Release,
-    /// The newer one. Releases between them are not applicable.
+    /// The newer release. The run is not applicable to any releases in between.
     pub to: Release,
-    /// The facts that only one of them has.
+    /// The facts that only one of the two releases has.
     pub facts: SortedSet<Fact>,
     pub behaviors: Behaviors,
 }
 
 impl Boundary {
-    /// The last release before it and the first after it: `8.5.6 → 8.5.7`.
+    /// The last release before the boundary and the first after it: `8.5.6 → 8.5.7`.
     pub fn title(&self) -> String {
         format!("{} → {}", self.from.last_patch(), self.to)
     }
@@ -60,94 +64,105 @@ impl Boundary {
 type Facts = SortedMap<Fact, bool>;
 
 impl Comparison {
-    /// Plays the run in each release, and then again around each boundary.
+    /// Plays the run in each release, and with more seeds wherever the outcome changes.
     pub fn of(rerun: &Rerun, host: &impl Host) -> Comparison {
         Comparison::of_any(rerun, host)
     }
 
-    /// How the first act of the tour ends, as `site --sides` has recorded it. The tour's ending
-    /// cannot wait for a worker.
+    /// The comparison for the tour's first act, as recorded by `site --sides`. It is built in
+    /// because the tour's ending cannot wait for a worker to compute it.
     pub fn of_first_act() -> Comparison {
         Comparison::parse(include_str!("../../first-act.txt")).expect("a test reads it")
     }
 
     fn of_any(run: &impl Playable, host: &impl Host) -> Comparison {
-        // First every release, with the run's own seed.
-        let plays = Plays::of(run);
-        play_all(&plays, Stage::Releases, &Release::ALL.map(|release| (release, 0)), host);
-        let played = Release::ALL.map(|release| (release, plays.outcome(release.knobs(), 0)));
+        // Play every release with the run's own seed.
+        let cache = Plays::of(run);
+        play_all(&cache, Stage::Releases, &Release::ALL.map(|release| (release, 0)), host);
+        let outcomes = Release::ALL.map(|release| (release, cache.outcome(release.knobs(), 0)));
+        let applicable: Vec<_> =
+            outcomes.iter().filter(|(_, outcome)| outcome.facts().is_some()).collect();
+        play_all(&cache, Stage::Seeds, &confirmation_jobs(&applicable), host);
 
-        // Then the other seeds, wherever two neighbors have ended differently.
-        let applying = Vec::from_iter(played.iter().filter(|(_, it)| it.facts().is_some()));
-        let changes = applying.windows(2).filter(|pair| pair[0].1 != pair[1].1);
-        let mut again = Vec::from_iter(changes.flatten().map(|(release, _)| *release));
-        again.dedup();
-        let seeds = |release| (1..SEEDS as u64).map(move |turn| (release, turn));
-        play_all(&plays, Stage::Seeds, &Vec::from_iter(again.into_iter().flat_map(seeds)), host);
-
-        // Each fact is followed through the releases on its own, since luck may decide one of them
-        // and a behavior another.
+        // Trace each fact separately: the seed may decide one fact, and a behavior another.
         let mut comparison = Comparison::default();
-        let mut facts: SortedMap<Release, Facts> = SortedMap::new();
-        let all = SortedSet::from_iter(applying.iter().flat_map(|(_, it)| it.facts()).flatten());
-        for fact in all {
-            let seen =
-                Vec::from_iter(applying.iter().map(|(release, it)| (*release, it.has(fact))));
-            for (release, is_by_luck) in comparison.follow(fact, &seen, &plays, host) {
-                facts.entry(release).or_default().insert(fact.clone(), is_by_luck);
+        let mut facts_by_release: SortedMap<Release, Facts> = SortedMap::new();
+        let all_facts: SortedSet<_> =
+            applicable.iter().flat_map(|(_, outcome)| outcome.facts()).flatten().collect();
+        for fact in all_facts {
+            let observed: Vec<_> =
+                applicable.iter().map(|(release, outcome)| (*release, outcome.has(fact))).collect();
+            for (release, depends_on_seed) in comparison.follow(fact, &observed, &cache, host) {
+                facts_by_release.entry(release).or_default().insert(fact.clone(), depends_on_seed);
             }
         }
         comparison.boundaries.order_by_key(|boundary| boundary.from);
 
-        for (release, outcome) in played {
-            let own = facts.remove(&release).unwrap_or_default();
+        // Group the releases by the traced facts, so that the seed alone does not split a group.
+        for (release, outcome) in outcomes {
+            let facts = facts_by_release.remove(&release).unwrap_or_default();
             let outcome = match outcome {
-                Outcome::Ends(_) => Outcome::Ends(own.keys().cloned().collect()),
+                Outcome::Ends(_) => Outcome::Ends(facts.keys().cloned().collect()),
                 Outcome::NotApplicable(_) => outcome,
             };
             let group = comparison.add(release, outcome);
-            group
-                .by_luck
-                .extend(own.into_iter().filter(|(_, is_by_luck)| *is_by_luck).map(|it| it.0));
+            for (fact, depends_on_seed) in facts {
+                if depends_on_seed {
+                    group.by_luck.insert(fact);
+                }
+            }
         }
         comparison
     }
 
-    /// Notes the boundaries of a fact. `seen` says for each release whether the run's own seed had
-    /// it. Returns the releases that have it, each with whether only some seeds do.
+    /// Records the boundaries at which `fact` appears or disappears.
+    ///
+    /// `observed` says for each release whether the run's own seed produced the fact. Returns the
+    /// releases that have the fact, each with whether that depends on the seed.
     fn follow(
         &mut self,
         fact: &Fact,
-        seen: &[(Release, bool)],
-        plays: &Plays<'_, impl Playable>,
+        observed: &[(Release, bool)],
+        cache: &Plays<'_, impl Playable>,
         host: &impl Host,
     ) -> Vec<(Release, bool)> {
-        // Cut the releases into stretches wherever other seeds confirm a change.
-        let mut stretches = vec![Stretch::new(seen[0])];
-        for pair in seen.windows(2) {
-            let ((from, had), (to, has)) = (pair[0], pair[1]);
-            let mut stretch = stretches.pop().expect("there is always one");
-            if had != has {
-                let [before, after] = [from, to].map(|release| plays.count(fact, release, host));
-                if has && after.exceeds(before) || had && before.exceeds(after) {
-                    self.add_boundary(from, to, fact, plays.deciding(fact, [from, to], host));
-                    stretch.is_by_luck |= before.is_mixed();
-                    stretches.push(stretch);
-                    stretches
-                        .push(Stretch { is_by_luck: after.is_mixed(), ..Stretch::new(pair[1]) });
-                    continue;
-                }
-                (stretch.has_fact, stretch.is_by_luck) = (true, true);
+        // Cut the releases into spans wherever the other seeds confirm a change.
+        let mut spans = vec![Stretch::new(observed[0])];
+        for pair in observed.windows(2) {
+            let (from, had_fact) = pair[0];
+            let (to, has_fact) = pair[1];
+            let span = spans.last_mut().expect("there is always one");
+            if had_fact == has_fact {
+                span.releases.push(to);
+                continue;
             }
-            stretch.releases.push(to);
-            stretches.push(stretch);
+
+            let [before, after] = [from, to].map(|release| cache.count(fact, release, host));
+            let is_confirmed = if has_fact { after.exceeds(before) } else { before.exceeds(after) };
+            if is_confirmed {
+                self.add_boundary(from, to, fact, cache.deciding(fact, [from, to], host));
+                span.is_by_luck |= before.is_mixed();
+                spans.push(Stretch { is_by_luck: after.is_mixed(), ..Stretch::new(pair[1]) });
+            } else {
+                // The seed made the difference, so the fact can occur anywhere in this span.
+                span.has_fact = true;
+                span.is_by_luck = true;
+                span.releases.push(to);
+            }
         }
-        let having = stretches.into_iter().filter(|stretch| stretch.has_fact);
-        having.flat_map(|it| it.releases.into_iter().map(move |one| (one, it.is_by_luck))).collect()
+
+        let mut affected = Vec::new();
+        for span in spans.iter().filter(|span| span.has_fact) {
+            affected.extend(span.releases.iter().map(|release| (*release, span.is_by_luck)));
+        }
+        affected
     }
 
+    /// Records that `fact` changes between two releases. Facts that change there because of the
+    /// same behaviors share one boundary.
     fn add_boundary(&mut self, from: Release, to: Release, fact: &Fact, behaviors: Behaviors) {
-        let is_same = |it: &&mut Boundary| it.from == from && it.behaviors == behaviors;
+        let is_same =
+            |boundary: &&mut Boundary| boundary.from == from && boundary.behaviors == behaviors;
         match self.boundaries.iter_mut().find(is_same) {
             Some(boundary) => _ = boundary.facts.insert(fact.clone()),
             None => {
@@ -157,16 +172,16 @@ impl Comparison {
         }
     }
 
-    /// Puts a release into the group of its outcome, and returns that.
+    /// Adds a release to the group of its outcome, which is created if needed. Returns the group.
     fn add(&mut self, release: Release, outcome: Outcome) -> &mut Group {
-        let at = self.groups.iter().position(|group| group.outcome == outcome);
-        let at = at.unwrap_or_else(|| {
+        let index = self.groups.iter().position(|group| group.outcome == outcome);
+        let index = index.unwrap_or_else(|| {
             self.groups.push(Group { releases: Vec::new(), outcome, by_luck: SortedSet::new() });
             self.groups.len() - 1
         });
-        self.groups[at].releases.push(release);
-        self.groups[at].releases.order();
-        &mut self.groups[at]
+        self.groups[index].releases.push(release);
+        self.groups[index].releases.order();
+        &mut self.groups[index]
     }
 
     /// The group of a release; `None` only in a comparison without groups.
@@ -174,58 +189,89 @@ impl Comparison {
         self.groups.iter().find(|group| group.releases.contains(&release))
     }
 
-    /// The facts that every release has in which the run applies.
+    /// The facts shared by all releases to which the run is applicable.
     pub fn common(&self) -> SortedSet<&Fact> {
-        let mut all = self.groups.iter().filter_map(|group| group.outcome.facts());
-        let mut common = SortedSet::from_iter(all.next().into_iter().flatten());
-        all.for_each(|facts| common.retain(|fact| facts.contains(fact)));
+        let mut fact_sets = self.groups.iter().filter_map(|group| group.outcome.facts());
+        let mut common: SortedSet<_> = fact_sets.next().into_iter().flatten().collect();
+        for facts in fact_sets {
+            common.retain(|fact| facts.contains(fact));
+        }
         common
     }
 
-    /// The production releases after this one that end without its worst avoidable harm, and bring
-    /// none that is as bad. Not all of them are good advice: see [`Question::advised`].
+    /// The later production releases that avoid the worst avoidable harm of `present`, and add no
+    /// harm that is as bad. Not all of them are good advice: see [`Question::advised`].
     pub fn upgrades(&self, present: Release) -> Vec<Release> {
         let harms = |release| {
             let facts = self.group(release)?.outcome.facts()?;
             Some(SortedSet::from_iter(facts.iter().filter(|fact| fact.is_harm())))
         };
-        let Some(own) = harms(present) else { return Vec::new() };
-        let better = |release: Release| {
-            let other = harms(release)?;
-            let ended = own.difference(&other).next()?.aspect;
-            let is_gain = other.difference(&own).all(|new| ended < new.aspect);
-            is_gain.then_some((ended, release))
-        };
-        let later = Release::ALL.into_iter().filter(|it| present < *it && !it.is_interim());
-        let helping = Vec::from_iter(later.filter_map(better));
-        let best = helping.iter().map(|(ended, _)| *ended).min();
-        helping.into_iter().filter(|(ended, _)| Some(*ended) == best).map(|it| it.1).collect()
+        let Some(present_harms) = harms(present) else { return Vec::new() };
+
+        // Kinds of harm are ordered worst first, so the smaller kind is the worse one.
+        let mut upgrades = Vec::new();
+        for release in Release::ALL {
+            if release <= present || release.is_interim() {
+                continue;
+            }
+            let Some(later_harms) = harms(release) else { continue };
+            let Some(worst_avoided) = present_harms.difference(&later_harms).next() else {
+                continue;
+            };
+            let mut new_harms = later_harms.difference(&present_harms);
+            if new_harms.all(|new_harm| worst_avoided.aspect < new_harm.aspect) {
+                upgrades.push((worst_avoided.aspect, release));
+            }
+        }
+
+        let worst_avoidable = upgrades.iter().map(|(avoided, _)| *avoided).min();
+        upgrades.retain(|(avoided, _)| Some(*avoided) == worst_avoidable);
+        upgrades.into_iter().map(|(_, release)| release).collect()
     }
 }
 
-/// Has some releases played with the seed of a turn each, and tells the host how far that is.
+/// The (release, seed index) jobs that tell a real difference from an effect of the seed: all other
+/// seeds, for each release whose outcome differs from a neighbor's.
+fn confirmation_jobs(outcomes: &[&(Release, Outcome)]) -> Vec<(Release, u64)> {
+    let mut releases = Vec::new();
+    for pair in outcomes.windows(2) {
+        let (older, older_outcome) = pair[0];
+        let (newer, newer_outcome) = pair[1];
+        if older_outcome != newer_outcome {
+            releases.extend([*older, *newer]);
+        }
+    }
+    releases.dedup();
+
+    let other_seeds = |release| (1..SEEDS as u64).map(move |seed_index| (release, seed_index));
+    releases.into_iter().flat_map(other_seeds).collect()
+}
+
+/// Caches the outcome of each (release, seed index) job, and reports progress to the host.
 fn play_all(
-    plays: &Plays<'_, impl Playable>,
+    cache: &Plays<'_, impl Playable>,
     stage: Stage,
     jobs: &[(Release, u64)],
     host: &impl Host,
 ) {
-    // Neighbors often share a play, which two threads would both play. So they start far apart.
-    let (first, second) = jobs.split_at(jobs.len().div_ceil(2));
-    let mut mixed = Vec::new();
-    for (at, job) in first.iter().enumerate() {
-        mixed.push(job);
-        mixed.extend(second.get(at));
+    // Neighboring releases often share a cached outcome, which two threads would both compute.
+    // Interleaving the two halves of the list keeps the threads far apart.
+    let (first_half, second_half) = jobs.split_at(jobs.len().div_ceil(2));
+    let mut interleaved = Vec::new();
+    for (index, job) in first_half.iter().enumerate() {
+        interleaved.push(job);
+        interleaved.extend(second_half.get(index));
     }
+
     let finished = AtomicUsize::new(0);
-    host.map(&mixed, |(release, turn)| {
-        plays.outcome(release.knobs(), *turn);
+    host.map(&interleaved, |(release, seed_index)| {
+        cache.outcome(release.knobs(), *seed_index);
         let done = finished.fetch_add(1, Ordering::Relaxed) + 1;
         host.show(Progress::Played(Played { stage, done, of: jobs.len() }));
     });
 }
 
-/// Neighboring releases between which no behavior changes a fact.
+/// Consecutive releases with no boundary for one fact between them.
 struct Stretch {
     releases: Vec<Release>,
     has_fact: bool,

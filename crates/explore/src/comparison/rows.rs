@@ -1,5 +1,6 @@
-//! The answers to a question as a table: a row for each LTS line, and a bar for neighbors that
-//! answer alike.
+//! The answers to a question as a table: a row for each LTS line (a release series, such as 8.5),
+//! and in it a bar for consecutive releases with the same answer. A *boundary* lies between two
+//! neighboring releases whose outcomes differ.
 
 use sim::Release;
 use sim::sorted::SortedMap;
@@ -9,7 +10,7 @@ use view::words::knob;
 use super::words::span;
 use super::{Answer, Boundary, Question};
 
-/// One LTS line, several that are alike, or a single release outside of them.
+/// One LTS line, several lines with the same answer, or a single release outside the LTS lines.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row {
     /// Such as `8.5` or `master`, the newest first.
@@ -19,7 +20,7 @@ pub struct Row {
     pub fix: Option<(Release, Vec<&'static str>)>,
 }
 
-/// Neighbors in a line that give the same answer.
+/// Consecutive releases of a line that give the same answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Bar {
     pub answer: Answer,
@@ -41,35 +42,46 @@ pub fn is_lts(release: &Release) -> bool {
 }
 
 impl<'a> Question<'a> {
-    /// The rows, the newest first. A release outside the LTS lines has one only if it is `shown`.
+    /// The rows, newest first. A release outside the LTS lines gets a row only if it is in `shown`.
     pub fn rows(&self, shown: &[Release]) -> Vec<Row> {
         let mut releases = Release::ALL.to_vec();
         releases.retain(|release| is_lts(release) || shown.contains(release));
 
+        let is_same_lts_line =
+            |release: &Release, next: &Release| is_lts(release) && release.line() == next.line();
         let mut rows: Vec<Row> = Vec::new();
-        let mut was_lts = false;
-        for line in releases.chunk_by(|one, next| is_lts(one) && one.line() == next.line()).rev() {
-            let name = line[0].line().unwrap_or(line[0].name()).to_owned();
-            let alike = line.chunk_by(|one, next| self.answer(*one) == self.answer(*next));
-            let bars = Vec::from_iter(alike.map(|releases| Bar {
-                answer: self.answer(releases[0]),
-                first: releases[0],
-                last: releases[releases.len() - 1],
-            }));
+        let mut is_above_lts = false;
+        for line in releases.chunk_by(is_same_lts_line).rev() {
+            let oldest = line[0];
+            let name = oldest.line().unwrap_or(oldest.name()).to_owned();
+            let bars = self.bars(line);
+
+            // Adjacent LTS lines share a row if all of their releases give the same answer.
             if let Some(above) = rows.last_mut()
-                && was_lts
-                && is_lts(&line[0])
-                && let ([theirs], [own]) = (&above.bars[..], &bars[..])
-                && theirs.answer == own.answer
+                && is_above_lts
+                && is_lts(&oldest)
+                && let ([bar_above], [bar]) = (&above.bars[..], &bars[..])
+                && bar_above.answer == bar.answer
             {
                 above.names.push(name);
             } else {
-                let fix = self.fixed_in(line[0]).map(|fix| (fix, self.pull_requests(fix)));
+                let fix = self.fixed_in(oldest).map(|fix| (fix, self.pull_requests(fix)));
                 rows.push(Row { names: vec![name], bars, fix });
             }
-            was_lts = is_lts(&line[0]);
+            is_above_lts = is_lts(&oldest);
         }
         rows
+    }
+
+    /// Divides the releases of a line into bars, one for each change of the answer.
+    fn bars(&self, line: &[Release]) -> Vec<Bar> {
+        let chunks = line.chunk_by(|release, next| self.answer(*release) == self.answer(*next));
+        let bar = |releases: &[Release]| Bar {
+            answer: self.answer(releases[0]),
+            first: releases[0],
+            last: releases[releases.len() - 1],
+        };
+        chunks.map(bar).collect()
     }
 
     /// All releases by their answer, the good ones first.
@@ -81,27 +93,32 @@ impl<'a> Question<'a> {
         releases
     }
 
-    /// The boundaries that tell which behaviors decide the answer. One between two lines is left
-    /// out if another has the same behaviors, since it only shows that a backport is missing.
+    /// The boundaries that show which behaviors decide the answer. A boundary between two lines is
+    /// left out if another has the same behaviors, since it only shows that a backport is missing.
     pub fn deciding(&self) -> Vec<&'a Boundary> {
-        let (mut told, between): (Vec<&Boundary>, Vec<&Boundary>) = self
-            .boundaries()
-            .partition(|it| it.from.line().is_some() && it.from.line() == it.to.line());
-        for boundary in between {
-            if told.iter().all(|it| it.behaviors.knobs != boundary.behaviors.knobs) {
-                told.push(boundary);
+        let is_within_line = |boundary: &&Boundary| {
+            boundary.from.line().is_some() && boundary.from.line() == boundary.to.line()
+        };
+        let (mut deciding, between_lines): (Vec<&Boundary>, Vec<&Boundary>) =
+            self.boundaries().partition(is_within_line);
+        for boundary in between_lines {
+            if deciding.iter().all(|other| other.behaviors.knobs != boundary.behaviors.knobs) {
+                deciding.push(boundary);
             }
         }
-        told
+        deciding
     }
 
+    /// The pull requests that brought the deciding behaviors into the release `fix`, each once.
     fn pull_requests(&self, fix: Release) -> Vec<&'static str> {
         let mut sources = Vec::new();
-        for Boundary { from, behaviors, .. } in self.boundaries().filter(|it| it.to == fix) {
+        for Boundary { from, behaviors, .. } in
+            self.boundaries().filter(|boundary| boundary.to == fix)
+        {
             for behavior in &behaviors.knobs {
-                let [before, after] = [*from, fix].map(|it| behavior.get(&it.knobs()));
-                if let Some((source, value)) = knob::pull_request(*behavior, before, after)
-                    && value == after
+                let [before, after] = [*from, fix].map(|release| behavior.get(&release.knobs()));
+                if let Some((source, value_with_pr)) = knob::pull_request(*behavior, before, after)
+                    && value_with_pr == after
                     && !sources.contains(&source)
                 {
                     sources.push(source);

@@ -1,4 +1,7 @@
-//! A question and its answers in sentences.
+//! A yes-or-no question about a run, and the releases' answers, as translated sentences.
+//!
+//! Yes is always the good answer. `present` is the release that the reader runs, and a *fact* is
+//! one statement about how the run ends.
 
 use sim::Release;
 use text::{Lang, text};
@@ -21,7 +24,7 @@ impl Answer {
         }
     }
 
-    /// The mark that tells it without color.
+    /// The symbol that shows the answer without relying on color.
     pub fn sign(self) -> &'static str {
         match self {
             Answer::Yes => "✓",
@@ -38,7 +41,11 @@ impl Question<'_> {
         let facts = Vec::from_iter(self.facts.iter().copied());
         let subject = Fact::subjects(&facts, lang);
         let had_replica = |fact: &&Fact| {
-            self.scenario.setup.tables.iter().any(|it| it.name == fact.subject && it.available)
+            self.scenario
+                .setup
+                .tables
+                .iter()
+                .any(|table| table.name == fact.subject && table.available)
         };
         match self.aspect {
             Some(Aspect::LostWrites) => text!(lang, "ask-lost-writes", subject),
@@ -60,17 +67,19 @@ impl Question<'_> {
         }
     }
 
-    /// The answer of the release that the reader runs.
+    /// A sentence with the answer of the release that the reader runs.
     fn own_answer(&self, present: Release, lang: Lang) -> String {
         let release = name(present, lang);
         match self.answer(present) {
             Answer::Yes => {
-                let later = Release::ALL.into_iter().filter(|it| present < *it && !it.is_interim());
-                let worse = Vec::from_iter(later.filter(|it| self.answer(*it).is_affected()));
-                if worse.is_empty() {
+                // Warn if an upgrade would bring the harm.
+                let affected_later: Vec<_> = later_production_releases(present)
+                    .filter(|later| self.answer(*later).is_affected())
+                    .collect();
+                if affected_later.is_empty() {
                     text!(lang, "releases-yes", release)
                 } else {
-                    let later = Comparison::ranges(&worse, lang);
+                    let later = Comparison::ranges(&affected_later, lang);
                     text!(lang, "releases-yes-not-later", release, later)
                 }
             }
@@ -84,7 +93,7 @@ impl Question<'_> {
                 text!(lang, "releases-no-and", release, harm = worse.brief(lang))
             }
             Answer::NotPlayable => {
-                let command = match self.comparison.group(present).map(|it| &it.outcome) {
+                let command = match self.comparison.group(present).map(|group| &group.outcome) {
                     Some(Outcome::NotApplicable(command)) => command.as_str(),
                     Some(Outcome::Ends(_)) | None => "",
                 };
@@ -97,8 +106,8 @@ impl Question<'_> {
     pub fn summary(&self, present: Release, lang: Lang) -> String {
         let mut sentences = vec![self.own_answer(present, lang)];
         if let Some(advised) = self.advised(present) {
-            let (yes, advised) = (self.where_yes(advised, lang), advised.last_patch());
-            sentences.push(text!(lang, "releases-install", yes, advised));
+            let yes = self.where_yes(advised, lang);
+            sentences.push(text!(lang, "releases-install", yes, advised = advised.last_patch()));
         } else if let Some((early, _)) = self.taken_back() {
             let newest = early.newest_of_line().unwrap_or(early).last_patch();
             sentences.push(text!(lang, "releases-taken-back", early, newest));
@@ -108,20 +117,22 @@ impl Question<'_> {
         sentences.join(if lang == Lang::Zh { "" } else { " " })
     }
 
-    /// "Yes from 8.5.5 on": the releases before `newest` that answer as it does.
+    /// "Yes from 8.5.5 on": the range of releases up to `newest` that share its answer.
     fn where_yes(&self, newest: Release, lang: Lang) -> String {
-        let up_to = Release::ALL.into_iter().rev().skip_while(|it| *it != newest);
-        let alike = up_to.take_while(|it| self.answer(*it) == self.answer(newest));
-        let first = alike.filter(|it| !it.is_interim()).last().unwrap_or(newest);
+        let has_same_answer = |release: &Release| self.answer(*release) == self.answer(newest);
+        let backwards = Release::ALL.into_iter().rev().skip_while(|release| *release != newest);
+        let range = backwards.take_while(has_same_answer);
+        let first = range.filter(|release| !release.is_interim()).last().unwrap_or(newest);
+
         // A later line can lack a fix that was backported to this one, or begin without it.
-        let mut later = Release::ALL.into_iter().filter(|it| newest < *it && !it.is_interim());
-        if later.all(|it| self.answer(it) == self.answer(newest)) {
+        if later_production_releases(newest).all(|release| has_same_answer(&release)) {
             text!(lang, "releases-yes-from", first)
         } else {
             text!(lang, "releases-yes-in", releases = span(first, newest, lang))
         }
     }
 
+    /// Explains why no upgrade is advised: it brings a worse harm, or the fix is not released.
     fn why_no_upgrade(&self, present: Release, lang: Lang) -> String {
         for release in upgrades_of(present) {
             if let Answer::YesBut(worse) = self.answer(release) {
@@ -129,8 +140,10 @@ impl Question<'_> {
                 return text!(lang, "releases-at-a-price", yes, harm = worse.brief(lang));
             }
         }
+
         let says_yes = |release| self.answer(release) == Answer::Yes;
-        let is_unreleased = !Release::ALL.into_iter().any(|it| !it.is_interim() && says_yes(it));
+        let is_unreleased =
+            !Release::ALL.into_iter().any(|release| !release.is_interim() && says_yes(release));
         if is_unreleased && says_yes(Release::Master) {
             text!(lang, "releases-only-master")
         } else if is_unreleased && says_yes(Release::Proposed) {
@@ -140,16 +153,17 @@ impl Question<'_> {
         }
     }
 
-    /// A sentence on what else happens in all releases that can play the run, if anything does.
+    /// A sentence about the other facts that all releases share, if there are any.
     pub fn common(&self, lang: Lang) -> Option<String> {
         let common = self.common.difference(&self.facts).copied();
-        let is_by_luck =
-            |fact: &&Fact| self.comparison.groups.iter().any(|it| it.by_luck.contains(*fact));
-        let (lucky, certain): (Vec<&Fact>, Vec<&Fact>) = common.partition(is_by_luck);
+        let depends_on_seed =
+            |fact: &&Fact| self.comparison.groups.iter().any(|group| group.by_luck.contains(*fact));
+        let (seed_dependent, certain): (Vec<&Fact>, Vec<&Fact>) = common.partition(depends_on_seed);
         let mut clauses = Fact::texts(certain, lang);
-        for fact in Fact::texts(lucky, lang) {
+        for fact in Fact::texts(seed_dependent, lang) {
             clauses.push(text!(lang, "fact-by-luck", fact));
         }
+
         let last = clauses.pop()?;
         if clauses.is_empty() {
             return Some(text!(lang, "releases-common", fact = last));
@@ -160,10 +174,11 @@ impl Question<'_> {
 
     /// The facts that end at a boundary, and those that begin there, in clauses.
     pub fn describe_change(&self, boundary: &Boundary, lang: Lang) -> Vec<String> {
-        let has = |fact: &&Fact| {
-            self.comparison.group(boundary.to).is_some_and(|it| it.outcome.has(fact))
+        let is_in_newer_release = |fact: &&Fact| {
+            self.comparison.group(boundary.to).is_some_and(|group| group.outcome.has(fact))
         };
-        let (new, ended): (Vec<&Fact>, Vec<&Fact>) = boundary.facts.iter().partition(has);
+        let (new, ended): (Vec<&Fact>, Vec<&Fact>) =
+            boundary.facts.iter().partition(is_in_newer_release);
         let ended =
             Fact::texts(ended, lang).into_iter().map(|fact| text!(lang, "releases-ends", fact));
         let new =
@@ -173,15 +188,21 @@ impl Question<'_> {
 }
 
 impl Comparison {
-    /// Sorted releases in few words: neighbors of one line are a span.
+    /// Lists sorted releases briefly: consecutive releases of one line become "8.5.5 to 8.5.8".
     pub fn ranges(releases: &[Release], lang: Lang) -> String {
-        let follows = |one: &Release, next: &Release| {
-            let are_neighbors = Release::ALL.windows(2).any(|pair| pair == [*one, *next]);
-            are_neighbors && one.line().is_some() && one.line() == next.line()
+        let are_consecutive = |release: &Release, next: &Release| {
+            let are_neighbors = Release::ALL.windows(2).any(|pair| pair == [*release, *next]);
+            are_neighbors && release.line().is_some() && release.line() == next.line()
         };
-        let spans = releases.chunk_by(follows).map(|it| span(it[0], it[it.len() - 1], lang));
+        let spans = releases
+            .chunk_by(are_consecutive)
+            .map(|chunk| span(chunk[0], chunk[chunk.len() - 1], lang));
         lang.list(&Vec::from_iter(spans))
     }
+}
+
+fn later_production_releases(release: Release) -> impl Iterator<Item = Release> {
+    Release::ALL.into_iter().filter(move |later| *later > release && !later.is_interim())
 }
 
 /// "8.5.5 to 8.5.8", up to the last patch release that `last` stands for.

@@ -1,5 +1,5 @@
-//! A comparison as text, in which a worker hands it to the page and the site keeps those of the
-//! incidents. Both are made by the same version that reads them.
+//! The text format of a comparison. A worker sends it to the page, and the site stores it for each
+//! incident. It needs no versioning, because the same build writes and reads it.
 //!
 //! ```text
 //! group 8.5.2 8.5.4
@@ -8,6 +8,9 @@
 //! boundary 8.5.4 8.5.5 together learners_on_demotion orphaned_peers
 //! changes tiflash-missing shop.stock
 //! ```
+//!
+//! `lacks`, `fact` and `luck` (a fact that depends on the seed) belong to the preceding `group`,
+//! and `changes` belongs to the preceding `boundary`.
 
 use std::fmt;
 
@@ -20,40 +23,41 @@ use crate::{Aspect, Behaviors, Fact, Outcome};
 
 impl fmt::Display for Comparison {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let line = |word, fact: &Fact| {
-            format!("{word} {} {}", fact.aspect.name(), fact.subject).trim_end().to_owned()
+        let fact_line = |keyword, fact: &Fact| {
+            format!("{keyword} {} {}", fact.aspect.name(), fact.subject).trim_end().to_owned()
         };
         for Group { releases, outcome, by_luck } in &self.groups {
-            writeln!(f, "group {}", Vec::from_iter(releases.iter().map(|it| it.name())).join(" "))?;
+            let names: Vec<_> = releases.iter().map(|release| release.name()).collect();
+            writeln!(f, "group {}", names.join(" "))?;
             if let Outcome::NotApplicable(command) = outcome {
                 writeln!(f, "lacks {command}")?;
             }
             for fact in outcome.facts().into_iter().flatten() {
-                writeln!(
-                    f,
-                    "{}",
-                    line(if by_luck.contains(fact) { "luck" } else { "fact" }, fact)
-                )?;
+                let keyword = if by_luck.contains(fact) { "luck" } else { "fact" };
+                writeln!(f, "{}", fact_line(keyword, fact))?;
             }
         }
+
         for Boundary { from, to, facts, behaviors } in &self.boundaries {
-            let how = if behaviors.are_together { "together" } else { "each" };
-            let knobs = Vec::from_iter(behaviors.knobs.iter().map(|knob| knob.field()));
-            writeln!(f, "boundary {from} {to} {how} {}", knobs.join(" "))?;
-            facts.iter().try_for_each(|fact| writeln!(f, "{}", line("changes", fact)))?;
+            let mode = if behaviors.are_together { "together" } else { "each" };
+            let names: Vec<_> = behaviors.knobs.iter().map(|behavior| behavior.field()).collect();
+            writeln!(f, "boundary {from} {to} {mode} {}", names.join(" "))?;
+            for fact in facts {
+                writeln!(f, "{}", fact_line("changes", fact))?;
+            }
         }
         Ok(())
     }
 }
 
 impl Comparison {
-    /// Reads what `Display` writes.
+    /// Reads what `Display` writes. Returns `None` if any line is malformed.
     pub fn parse(text: &str) -> Option<Comparison> {
         let Comparison { mut groups, mut boundaries } = Comparison::default();
         for line in text.lines() {
-            let (word, rest) = line.split_once(' ')?;
+            let (keyword, rest) = line.split_once(' ')?;
             let mut words = rest.split_whitespace();
-            match word {
+            match keyword {
                 "group" => groups.push(Group {
                     releases: words.map(Release::from_name).collect::<Option<_>>()?,
                     outcome: Outcome::Ends(SortedSet::new()),
@@ -64,7 +68,7 @@ impl Comparison {
                     let group = groups.last_mut()?;
                     let Outcome::Ends(facts) = &mut group.outcome else { return None };
                     facts.insert(fact(rest)?);
-                    if word == "luck" {
+                    if keyword == "luck" {
                         group.by_luck.insert(fact(rest)?);
                     }
                 }

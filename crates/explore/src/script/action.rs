@@ -1,4 +1,4 @@
-//! One element of a drawn sequence.
+//! One element of a generated sequence: a command, a wait or an upgrade.
 
 use std::fmt;
 
@@ -10,14 +10,14 @@ use sim::{Cluster, Command, Refusal, Release};
 pub enum Action {
     /// A command, which may be refused.
     Command(Command),
-    /// So many milliseconds pass.
+    /// A wait of this many milliseconds.
     Wait(u64),
     /// Every store and PD change to another release at once.
     Upgrade(Release),
 }
 
 impl Action {
-    /// Its line in a scenario. A change of release without TiUP has none.
+    /// The action as a line of a scenario. An instant upgrade, without TiUP, has no such line.
     pub fn request(&self) -> Option<Request> {
         match self {
             Action::Command(command) => Some(Request::Command(command.clone())),
@@ -26,7 +26,7 @@ impl Action {
         }
     }
 
-    /// Makes it happen.
+    /// Applies the action to a cluster.
     ///
     /// # Errors
     /// If the cluster refuses the command. Nothing has changed then.
@@ -40,7 +40,7 @@ impl Action {
     }
 }
 
-/// Its line, or a comment.
+/// Prints the action's line in a scenario, or a comment if it has none.
 impl fmt::Display for Action {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

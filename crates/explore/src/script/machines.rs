@@ -1,5 +1,5 @@
-//! What becomes of machines, short of their being stopped: they stall, slow down, are wiped, are
-//! replaced and added.
+//! Random actions on machines, other than stopping them: stalls, slow or lost disks, and replaced
+//! or added machines.
 
 use sim::sorted::SortedMap;
 
@@ -11,37 +11,37 @@ use sim::{Command, PdCommand, StoreId};
 
 use super::Script;
 
-/// The id of the first store that is added; the setup has none as great.
+/// The ID of the first added store. All stores of the setup have smaller IDs.
 const FIRST_ADDED: u64 = 201;
-/// Most plans add few, and a cluster has to stay small.
+/// Limits the added stores, because the cluster has to stay small.
 const MOST_ADDED: usize = 3;
 
 impl Script<'_> {
-    /// A process stalls, an applier stands still, a disk slows down or a clock is off. Most of it
-    /// is over by itself after a while.
+    /// Pauses a process or its apply thread, slows a disk down, or skews a clock. Three times in
+    /// four, the fault is ended after a while.
     pub(super) fn trouble_machine(&mut self) {
-        let (store, stores) = (self.store(), self.stores());
+        let store = self.store();
+        let stores = self.stores();
         let by_ms = self.prng.one_of(&[50, 200, 1_000, 5_000]);
-        let off_ms = self.prng.one_of(&[-3_600_000, -30_000, 500, 90_000]);
+        let skew_ms = self.prng.one_of(&[-3_600_000, -30_000, 500, 90_000]);
         let stall = (Pause(stores.clone()), Resume(stores));
-        let (trouble, end) = self.prng.one_of(&[
+        let (fault, undo) = self.prng.one_of(&[
             stall.clone(),
             stall,
             (PauseApply(store), ResumeApply(store)),
             (SlowDisk { store, by_ms }, SlowDisk { store, by_ms: 0 }),
-            (SkewClock { store, by_ms: off_ms }, SkewClock { store, by_ms: 0 }),
+            (SkewClock { store, by_ms: skew_ms }, SkewClock { store, by_ms: 0 }),
         ]);
-        self.ask(Command::Machine(trouble));
+        self.ask(Command::Machine(fault));
         if self.prng.once_in(4) {
             return;
         }
         self.pause(SECOND, 50 * SECOND);
-        self.ask(Command::Machine(end));
+        self.ask(Command::Machine(undo));
     }
 
-    /// A machine is lost with its disk, and its successor listens on its address: as the same
-    /// process on an empty disk, or as a store of its own. PD refuses both as long as nobody has
-    /// told it that the old one is destroyed or given up.
+    /// Loses a machine with its disk, and starts a successor on its address: a new store, or the
+    /// same one on an empty disk. PD refuses both unless the old store was destroyed or removed.
     pub(super) fn replace_machine(&mut self) {
         let store = self.store();
         if self.stopped.insert(store) {
@@ -51,19 +51,21 @@ impl Script<'_> {
         if !self.prng.once_in(4) {
             self.ask(Command::Pd(PdCommand::DestroyStore(store)));
         }
+
         let old = self.metas().find(|meta| meta.id == store).cloned();
-        match old.filter(|_| self.prng.once_in(2)) {
-            Some(old) => self.add(old.engine, old.address, old.labels),
-            None => {
-                self.empty_directory(store);
-                self.pause(SECOND, MINUTE);
-                self.ask(Command::StartStores(vec![store]));
-            }
+        if let Some(old) = old
+            && self.prng.once_in(2)
+        {
+            self.add(old.engine, old.address, old.labels);
+        } else {
+            self.empty_directory(store);
+            self.pause(SECOND, MINUTE);
+            self.ask(Command::StartStores(vec![store]));
         }
     }
 
-    /// A store's disk is lost, or one time in three only unmounted. Returns whether it is intact.
-    /// The plan's length decides, so that the other draws of a seed do not depend on it.
+    /// Destroys a store's disk, or one time in three only unmounts it. Returns whether it is
+    /// intact. The sequence's length decides, so as not to shift the seed's other random draws.
     pub(super) fn empty_directory(&mut self, store: StoreId) -> bool {
         let is_intact = self.actions.len().is_multiple_of(3);
         if is_intact {
@@ -85,8 +87,9 @@ impl Script<'_> {
         StoreId(FIRST_ADDED + self.added.len() as u64)
     }
 
+    /// Adds a store, unless the sequence has already added the maximum.
     fn add(&mut self, engine: Engine, address: String, labels: SortedMap<String, String>) {
-        if MOST_ADDED <= self.added.len() {
+        if self.added.len() >= MOST_ADDED {
             return;
         }
         let meta = StoreMeta { id: self.next_id(), engine, address, labels };

@@ -1,4 +1,8 @@
-//! Draws what happens to a cluster: what operators, bad luck and mistakes could bring upon it.
+//! Generates random sequences of actions for a cluster: operations, faults and operators' mistakes.
+//!
+//! Each method of [`Script`] appends a few [`Action`]s. [`Script::draw`] makes the sequences of the
+//! random tests, in which invalid commands are intended; `ordinary.rs` makes the more realistic
+//! ones of a search. The order of the random draws matters, because tests rely on their seeds.
 
 mod action;
 mod machines;
@@ -20,26 +24,26 @@ use sim::{
 pub use action::Action;
 pub(crate) use ordinary::failures;
 
-/// A sequence that is being drawn. It is made before the run and does not look at it, so it can be
+/// Builds a random sequence of actions. It never looks at a running cluster, so the sequence can be
 /// printed, shortened and played in any release.
 pub struct Script<'a> {
     prng: &'a mut Prng,
     setup: &'a Setup,
-    /// Stores that were told to stop and not to start again. Operators give up such stores.
+    /// Stores that the sequence has stopped and not started again. Unsafe recovery removes these.
     stopped: SortedSet<StoreId>,
-    /// Stores that were added on the way.
+    /// Stores that the sequence has added.
     added: Vec<StoreMeta>,
-    /// Whether every store and PD may change to another release on the way.
+    /// Whether the sequence may switch the whole cluster to another release.
     upgrades: bool,
     actions: Vec<Action>,
 }
 
-/// No store, region or table of any plan.
+/// An ID that no store or Region has, for commands that should be refused.
 const UNKNOWN: u64 = 9_999;
 
 impl<'a> Script<'a> {
-    /// What happens to a cluster that begins as `setup`. Plans of even seeds mix the faults with
-    /// everyday operations; the others keep to faults and recoveries, whose bugs are rarer.
+    /// Generates the actions for a cluster that begins as `setup`. Even seeds mix the faults with
+    /// everyday operations; odd seeds keep to faults and recoveries, whose bugs are rarer.
     pub fn draw(prng: &'a mut Prng, setup: &'a Setup, seed: u64, upgrades: bool) -> Vec<Action> {
         let mut script = Script::new(prng, setup, upgrades);
         script.write(seed.is_multiple_of(2));
@@ -47,11 +51,18 @@ impl<'a> Script<'a> {
     }
 
     fn new(prng: &'a mut Prng, setup: &'a Setup, upgrades: bool) -> Script<'a> {
-        let (stopped, added, actions) = Default::default();
-        Script { prng, setup, stopped, added, upgrades, actions }
+        Script {
+            prng,
+            setup,
+            stopped: SortedSet::new(),
+            added: Vec::new(),
+            upgrades,
+            actions: Vec::new(),
+        }
     }
 
-    fn write(&mut self, operations: bool) {
+    /// Appends 10 to 30 random steps, each followed by a wait.
+    fn write(&mut self, with_everyday_operations: bool) {
         if !self.prng.once_in(3) {
             self.load();
         }
@@ -61,18 +72,18 @@ impl<'a> Script<'a> {
                 let release = self.prng.one_of(&Release::ALL);
                 self.actions.push(Action::Upgrade(release));
             }
-            if operations && self.prng.once_in(4) {
+            if with_everyday_operations && self.prng.once_in(4) {
                 self.operate()
             } else {
                 self.command()
             }
             self.wait(MINUTE);
         }
-        // Long enough for what was begun to end.
+        // Give whatever is under way the time to finish.
         self.actions.push(Action::Wait(2 * MINUTE));
     }
 
-    /// From a tenth of a second to `longest` milliseconds, as often short as long.
+    /// Waits at least 0.1 s: half of the time up to `longest` milliseconds, otherwise up to 3 s.
     fn wait(&mut self, longest: u64) {
         let longest = if self.prng.once_in(2) { longest } else { 3 * SECOND };
         let ms = self.prng.between(SECOND / 10, longest);
@@ -83,6 +94,7 @@ impl<'a> Script<'a> {
         self.actions.push(Action::Command(command));
     }
 
+    /// Appends one random fault or command. The width of each range is its weight.
     fn command(&mut self) {
         match self.prng.between(1, 40) {
             1..=3 => self.stop(),
@@ -99,7 +111,8 @@ impl<'a> Script<'a> {
             }
             17..=19 => self.operator(),
             20 | 21 => {
-                let (table, count) = (self.table(), self.prng.between(0, 3));
+                let table = self.table();
+                let count = self.prng.between(0, 3);
                 self.ask(Command::SetTiflashReplica { table, count });
             }
             22 | 23 => self.lose_zone(),
@@ -131,6 +144,7 @@ impl<'a> Script<'a> {
         self.ask(Command::StopStores(stores));
     }
 
+    /// Starts some of the stopped stores, or now and then any stores.
     fn start(&mut self) {
         let stores = if self.stopped.is_empty() || self.prng.once_in(5) {
             self.stores()
@@ -143,31 +157,32 @@ impl<'a> Script<'a> {
         self.ask(Command::StartStores(stores));
     }
 
+    /// Cuts or delays the links between the two zones, between random stores, or to PD.
     fn break_network(&mut self) {
-        let (mut from, mut to) = (self.zone("dc1"), self.zone("dc2"));
+        let mut from = self.zone("dc1");
+        let mut to = self.zone("dc2");
         if from.is_empty() || to.is_empty() || self.prng.once_in(2) {
-            (from, to) = (self.stores(), self.stores());
+            from = self.stores();
+            to = self.stores();
         }
+
         let by_ms = self.prng.one_of(&[0, 500, 2_000, 10_000]);
-        let off_pd =
+        let links_to_pd =
             Links { from: Links::one_way(&from, &[]).from, to: vec![Node::Pd], both_ways: true };
         let command = self.prng.one_of(&[
             Command::Cut(Links::between(&from, &to)),
             Command::Cut(Links::one_way(&from, &to)),
-            Command::Cut(off_pd),
+            Command::Cut(links_to_pd),
             Command::Delay { links: Links::one_way(&from, &to), by_ms },
             Command::Delay { links: Links::between(&from, &to), by_ms },
         ]);
         self.ask(command);
     }
 
-    /// Some messages are lost, doubled or late.
+    /// Drops, duplicates or reorders a share of the Raft messages between random stores.
     fn matches_messages(&mut self) {
         let kinds = [MessageKind::MsgAppend, MessageKind::MsgHeartbeat, MessageKind::MsgSnapshot];
-        let kind = match self.prng.once_in(2) {
-            true => None,
-            false => Some(self.prng.one_of(&kinds)),
-        };
+        let kind = if self.prng.once_in(2) { None } else { Some(self.prng.one_of(&kinds)) };
         let message_fault =
             self.prng.one_of(&[MessageFault::Drop, MessageFault::Duplicate, MessageFault::Reorder]);
         let region = self.prng.once_in(4).then(|| self.region());
@@ -177,7 +192,7 @@ impl<'a> Script<'a> {
         self.ask(Command::SetMessageFaults { links, message_faults, percent });
     }
 
-    /// PD loses its leader, or members for a while.
+    /// Makes PD lose its leader, or stops PD members for a while.
     fn trouble_pd(&mut self) {
         match self.prng.between(1, 3) {
             1 => self.ask(Command::Pd(PdCommand::LosePdLeader)),
@@ -189,8 +204,8 @@ impl<'a> Script<'a> {
         }
     }
 
-    /// All members stop at once, or some one after the other, of which one may stay away. The
-    /// choices have a generator of their own, because tests rely on the other draws of their seeds.
+    /// Stops PD members for about `away_ms`: all at once, or some in turn, of which one may stay
+    /// down. It uses its own generator, so as not to shift the draws that tests rely on.
     fn stop_pd_members(&mut self, away_ms: u64) {
         let mut prng = Prng::new(away_ms);
         if prng.once_in(3) {
@@ -198,19 +213,20 @@ impl<'a> Script<'a> {
             self.actions.push(Action::Wait(away_ms));
             return self.ask(Command::Pd(PdCommand::StartPd));
         }
+
         let count = prng.between(1, 3);
         let members = prng.some_of(&PdMemberId::ALL, count as usize);
         for member in &members {
             self.ask(Command::Pd(PdCommand::StopMembers(vec![*member])));
             self.actions.push(Action::Wait(away_ms / count));
         }
-        let staying_away = usize::from(prng.once_in(3));
-        for member in &members[staying_away..] {
+        let staying_down = usize::from(prng.once_in(3));
+        for member in &members[staying_down..] {
             self.ask(Command::Pd(PdCommand::StartMembers(vec![*member])));
         }
     }
 
-    /// PD is made anew without its stores, and they start and register one after the other.
+    /// Rebuilds PD while all stores are down, and then starts the stores one by one.
     fn start_cold(&mut self) {
         let running = self.running();
         for store in &running {
@@ -226,14 +242,13 @@ impl<'a> Script<'a> {
         }
     }
 
+    /// Empties the data directory of a store, preferably a stopped one.
     fn lose_disk(&mut self) {
         let stopped: Vec<StoreId> = self.stopped.iter().copied().collect();
-        let store = match stopped.is_empty() {
-            true => self.store(),
-            false => self.prng.one_of(&stopped),
-        };
-        // A start on the empty directory is tried before the disk is mounted again.
-        if self.empty_directory(store) {
+        let store = if stopped.is_empty() { self.store() } else { self.prng.one_of(&stopped) };
+        let is_only_unmounted = self.empty_directory(store);
+        if is_only_unmounted {
+            // Try to start on the empty directory before the disk is mounted again.
             self.ask(Command::StartStores(vec![store]));
             self.ask(Command::Machine(MachineCommand::MountDisks(vec![store])));
         }
@@ -246,43 +261,47 @@ impl<'a> Script<'a> {
         self.ask(Command::SetLoad { tables, writes_per_minute });
     }
 
-    /// Mostly as an operator would: the stores that were stopped, once PD has missed them.
+    /// Starts an unsafe recovery, mostly as an operator would: for the stopped stores, and after
+    /// PD has had time to see them as Disconnected.
     fn recover(&mut self) {
-        let mistaken = self.upgrades && self.prng.once_in(6);
-        let stores: Vec<StoreId> = match self.stopped.is_empty() || mistaken {
-            true => self.stores(),
-            false => self.stopped.iter().copied().collect(),
+        let names_wrong_stores = self.upgrades && self.prng.once_in(6);
+        let stores: Vec<StoreId> = if self.stopped.is_empty() || names_wrong_stores {
+            self.stores()
+        } else {
+            self.stopped.iter().copied().collect()
         };
         if !self.prng.once_in(4) {
-            let ms = self.prng.between(20 * SECOND, 40 * SECOND);
-            self.actions.push(Action::Wait(ms));
+            self.pause(20 * SECOND, 40 * SECOND);
         }
+
         let auto_detect = self.prng.once_in(8);
         let stores = if auto_detect { Vec::new() } else { stores };
         let timeout_s = self.prng.one_of(&[None, None, Some(60), Some(120)]);
         self.ask(remove_failed_stores(stores, auto_detect, timeout_s));
         if self.prng.once_in(2) {
-            let ms = self.prng.between(30 * SECOND, 2 * MINUTE);
-            self.actions.push(Action::Wait(ms));
+            self.pause(30 * SECOND, 2 * MINUTE);
         }
     }
 
-    /// A zone fails under load, often after its line to the other has got slow, so that TiFlash
-    /// there may know more than TiKV; it is given up, and cleared away more or less hastily.
+    /// Fails a zone under load, removes its stores by unsafe recovery, and maybe cleans up.
     fn lose_zone(&mut self) {
-        let (lost, kept) = match self.prng.once_in(2) {
-            true => (self.zone("dc1"), self.zone("dc2")),
-            false => (self.zone("dc2"), self.zone("dc1")),
+        let (lost, surviving) = if self.prng.once_in(2) {
+            (self.zone("dc1"), self.zone("dc2"))
+        } else {
+            (self.zone("dc2"), self.zone("dc1"))
         };
         let lost: Vec<StoreId> =
             lost.into_iter().filter(|store| !self.stopped.contains(store)).collect();
-        if lost.is_empty() || kept.is_empty() {
+        if lost.is_empty() || surviving.is_empty() {
             return self.stop();
         }
+
+        // Often the link to the other zone slows down first, so that TiFlash there may have newer
+        // log entries than TiKV.
         self.ask(Command::SetLoad { tables: Vec::new(), writes_per_minute: 60 });
         self.pause(2 * SECOND, 12 * SECOND);
         let from = self.of_engine(&lost, Engine::TiKv);
-        let to = self.of_engine(&kept, Engine::TiKv);
+        let to = self.of_engine(&surviving, Engine::TiKv);
         if !from.is_empty() && !to.is_empty() && !self.prng.once_in(3) {
             self.ask(Command::Delay { links: Links::one_way(&from, &to), by_ms: 2_000 });
             self.pause(SECOND, 3 * SECOND);
@@ -290,21 +309,25 @@ impl<'a> Script<'a> {
         self.stopped.extend(lost.iter().copied());
         self.ask(Command::StopStores(lost.clone()));
         self.pause(22 * SECOND, 50 * SECOND);
-        // A recovery has to be told of every store that is gone, also of those given up before.
+
+        // The recovery has to name every store that is gone, including those removed earlier.
         let stores = self.stopped.iter().copied().collect();
         self.ask(remove_failed_stores(stores, false, None));
         self.pause(50 * SECOND, 3 * MINUTE);
+
+        // Afterwards: remove the tombstones, restart a removed store, or rebuild TiFlash replicas.
         if self.prng.once_in(2) {
             self.ask(Command::Pd(PdCommand::RemoveTombstone));
             self.pause(SECOND, MINUTE);
         }
         if self.prng.once_in(8) {
-            let back = self.prng.one_of(&lost);
-            self.stopped.remove(&back);
-            self.ask(Command::StartStores(vec![back]));
+            let store = self.prng.one_of(&lost);
+            self.stopped.remove(&store);
+            self.ask(Command::StartStores(vec![store]));
         }
         if self.prng.once_in(2) {
-            let tables: Vec<String> = self.setup.tables.iter().map(|t| t.name.clone()).collect();
+            let tables: Vec<String> =
+                self.setup.tables.iter().map(|table| table.name.clone()).collect();
             for count in [0, 1] {
                 for table in tables.clone() {
                     self.ask(Command::SetTiflashReplica { table, count });
@@ -313,18 +336,23 @@ impl<'a> Script<'a> {
         }
     }
 
+    /// Waits for a random time between `shortest` and `longest` milliseconds.
     fn pause(&mut self, shortest: u64, longest: u64) {
         let ms = self.prng.between(shortest, longest);
         self.actions.push(Action::Wait(ms));
     }
 
     fn of_engine(&self, among: &[StoreId], engine: Engine) -> Vec<StoreId> {
-        let fits = self.metas().filter(|meta| meta.engine == engine && among.contains(&meta.id));
-        fits.map(|meta| meta.id).collect()
+        let matching =
+            self.metas().filter(|meta| meta.engine == engine && among.contains(&meta.id));
+        matching.map(|meta| meta.id).collect()
     }
 
+    /// Adds a random PD operator to a Region, or removes the Region's operator.
     fn operator(&mut self) {
-        let (region, from, store) = (self.region(), self.store(), self.store());
+        let region = self.region();
+        let from = self.store();
+        let store = self.store();
         let command = self.prng.one_of(&[
             Command::from(AddOperator::RemovePeer { region, store }),
             Command::from(AddOperator::AddLearner { region, store }),
@@ -336,17 +364,18 @@ impl<'a> Script<'a> {
         self.ask(command);
     }
 
-    /// Every store that the plan knows by its id.
+    /// The stores of the setup, and those that the sequence has added.
     fn metas(&self) -> impl Iterator<Item = &StoreMeta> {
         self.setup.stores.iter().map(|store| &store.meta).chain(&self.added)
     }
 
-    /// Those that were not told to stop for good.
+    /// The stores that the sequence has not left stopped.
     fn running(&self) -> Vec<StoreId> {
         let stores = self.metas().map(|meta| meta.id);
         stores.filter(|store| !self.stopped.contains(store)).collect()
     }
 
+    /// A random store, or now and then one that does not exist.
     fn store(&mut self) -> StoreId {
         if self.prng.once_in(15) {
             return StoreId(UNKNOWN);
@@ -355,7 +384,7 @@ impl<'a> Script<'a> {
         self.prng.one_of(&stores)
     }
 
-    /// One or a few stores, each once.
+    /// One to three distinct random stores.
     fn stores(&mut self) -> Vec<StoreId> {
         let count = self.prng.one_of(&[1, 1, 1, 2, 3]);
         let drawn: SortedSet<StoreId> = (0..count).map(|_| self.store()).collect();
@@ -363,11 +392,12 @@ impl<'a> Script<'a> {
     }
 
     fn zone(&self, name: &str) -> Vec<StoreId> {
-        let here =
+        let in_zone =
             self.metas().filter(|meta| meta.labels.get("zone").is_some_and(|zone| zone == name));
-        here.map(|meta| meta.id).collect()
+        in_zone.map(|meta| meta.id).collect()
     }
 
+    /// A random Region, or now and then one that does not exist.
     fn region(&mut self) -> RegionId {
         if self.prng.once_in(15) {
             return RegionId(UNKNOWN);
@@ -377,6 +407,7 @@ impl<'a> Script<'a> {
         self.prng.one_of(&regions)
     }
 
+    /// The name of a random table, or now and then of one that does not exist.
     fn table(&mut self) -> String {
         if self.prng.once_in(15) {
             return "test.nowhere".to_string();

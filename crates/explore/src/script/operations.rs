@@ -1,4 +1,4 @@
-//! Everyday operations: TiUP, disks, schedule limits, labels, placement rules and `tikv-ctl`.
+//! Random everyday operations: TiUP, disks, schedule limits, labels, placement rules, `tikv-ctl`.
 
 use sim::command::MachineCommand;
 use sim::ids::{MINUTE, SECOND};
@@ -24,6 +24,7 @@ impl Script<'_> {
         }
     }
 
+    /// A random store, and the selector by which TiUP addresses its node.
     fn node(&mut self) -> (StoreId, Nodes) {
         let nodes = self.metas().map(|meta| (meta.id, node_id(meta.engine, &meta.address)));
         let nodes: Vec<(StoreId, String)> = nodes.collect();
@@ -31,10 +32,14 @@ impl Script<'_> {
         (store, Nodes::At(vec![id]))
     }
 
+    /// Scales a random store in with TiUP, sometimes with `--force`, and prunes it later.
     fn scale_in(&mut self) {
-        let ((store, node), force) = (self.node(), self.prng.once_in(3));
+        let (store, node) = self.node();
+        let force = self.prng.once_in(3);
         self.ask(TiupAction::ScaleIn { force }.on(node));
-        self.stopped.extend(force.then_some(store));
+        if force {
+            self.stopped.insert(store);
+        }
         self.pause(SECOND, 2 * MINUTE);
         self.ask(TiupAction::Prune { force: false }.on(Nodes::All));
     }
@@ -47,6 +52,7 @@ impl Script<'_> {
         self.ask(TiupAction::ScaleOut(vec![NewNode { engine, address, labels }]).on(Nodes::All));
     }
 
+    /// Restarts or reloads some nodes with TiUP, or upgrades all of them.
     fn restart_nodes(&mut self) {
         let force = self.prng.once_in(3);
         let rolling = Rolling { force, transfer_timeout_s: 60, ..Rolling::default() };
@@ -54,12 +60,14 @@ impl Script<'_> {
             let release = self.prng.one_of(&Release::ALL);
             return self.ask(TiupAction::Upgrade(release, rolling).on(Nodes::All));
         }
-        let (_, one) = self.node();
-        let nodes = self.prng.one_of(&[Nodes::All, Nodes::Roles(vec![Role::Tikv]), one]);
+
+        let (_, single_node) = self.node();
+        let nodes = self.prng.one_of(&[Nodes::All, Nodes::Roles(vec![Role::Tikv]), single_node]);
         let action = self.prng.one_of(&[TiupAction::Restart, TiupAction::Reload(rolling)]);
         self.ask(action.on(nodes));
     }
 
+    /// Fills the disks of random stores to some level, sometimes after resizing them.
     fn fill_disks(&mut self) {
         for store in self.stores() {
             if self.prng.once_in(4) {
@@ -71,8 +79,10 @@ impl Script<'_> {
         }
     }
 
+    /// Changes a schedule limit or a store's label or weight, or pauses a scheduler.
     fn tune_scheduling(&mut self) {
-        let (store, limit) = (self.store(), self.prng.one_of(&[0, 1, 8]));
+        let store = self.store();
+        let limit = self.prng.one_of(&[0, 1, 8]);
         let zone = ("zone".to_owned(), self.prng.one_of(&["dc1", "dc2"]).to_owned());
         let kind = self.prng.one_of(&SchedulerKind::ALL);
         let command = self.prng.one_of(&[
@@ -87,19 +97,24 @@ impl Script<'_> {
         self.ask(command.into());
     }
 
-    /// A rule beside the default one asks for another replica of every Region.
+    /// Adds a placement rule that asks for one more replica of every Region.
     fn write_rule(&mut self) {
         let role = self.prng.one_of(&[RuleRole::Voter, RuleRole::Follower, RuleRole::Learner]);
         let rule = Rule { id: "extra".to_owned(), role, ..Rule::default_of(1) };
         self.ask(PdCommand::Rules(RuleChange::Set(Box::new(rule))).into());
     }
 
+    /// Stops a store, removes a Region's peer from it, and then uses `tikv-ctl` to tombstone or
+    /// recreate the Region on its disk.
     fn edit_disk(&mut self) {
-        let (store, region, force) = (self.store(), self.region(), self.prng.once_in(2));
+        let store = self.store();
+        let region = self.region();
+        let force = self.prng.once_in(2);
         self.ask(Command::StopStores(vec![store]));
         self.pause(SECOND, 30 * SECOND);
         self.ask(AddOperator::RemovePeer { region, store }.into());
         self.pause(SECOND, 30 * SECOND);
+
         let edit = self.prng.one_of(&[
             MachineCommand::Tombstone { store, regions: vec![region], force },
             MachineCommand::RecreateRegion { store, region },

@@ -1,7 +1,7 @@
-//! The sequences of a search: failures, and what operators usually do about them.
+//! Generates the random sequences of a search: failures, and what operators usually do about them.
 //!
-//! A sequence has one or two episodes. Each may begin with a disturbance, has a failure
-//! or a scale-in, and ends with some reactions. Times are round, since people will read the result.
+//! A sequence has one or two *episodes*. Each may begin with a disturbance, has a failure or a
+//! scale-in, and may end with follow-up actions. Waits are round, since people read the result.
 
 use sim::command::{MachineCommand, SplitPoints};
 use sim::fault::Links;
@@ -15,19 +15,22 @@ use sim::{Command, PdCommand, PdMemberId, Setup, StoreId, TableCommand};
 use super::{Action, Script, remove_failed_stores};
 
 const MOMENTS_MS: [u64; 3] = [2 * SECOND, 5 * SECOND, 10 * SECOND];
-/// PD takes a store for Disconnected after 20 s, and a Region reports once a minute.
+/// PD sees a store as Disconnected after 20 s, and a Region reports once a minute.
 const WHILES_MS: [u64; 4] = [30 * SECOND, 30 * SECOND, 70 * SECOND, 3 * MINUTE];
 
 impl<'a> Script<'a> {
+    /// A generator that treats the setup's stopped and Tombstone stores as stopped.
     fn of_running(prng: &'a mut Prng, setup: &'a Setup) -> Script<'a> {
         let mut script = Script::new(prng, setup, false);
-        let gone =
-            setup.stores.iter().filter(|it| !it.running || it.state == StoreState::Tombstone);
+        let gone = setup
+            .stores
+            .iter()
+            .filter(|store| !store.running || store.state == StoreState::Tombstone);
         script.stopped.extend(gone.map(|store| store.meta.id));
         script
     }
 
-    /// Draws one failure that nobody repairs. Most ordinary sequences repair theirs.
+    /// Generates one failure that nobody repairs. Most ordinary sequences repair theirs.
     pub(crate) fn unattended(prng: &'a mut Prng, setup: &'a Setup) -> Vec<Action> {
         let mut script = Script::of_running(prng, setup);
         let failed = script.failure_domain();
@@ -37,7 +40,7 @@ impl<'a> Script<'a> {
         script.actions
     }
 
-    /// Draws a sequence for a cluster. It names only stores and tables that the cluster has.
+    /// Generates a write load and one or two episodes, using only stores and tables that exist.
     pub(crate) fn ordinary(prng: &'a mut Prng, setup: &'a Setup) -> Vec<Action> {
         let mut script = Script::of_running(prng, setup);
         let writes_per_minute = if script.prng.once_in(24) { 600 } else { 60 };
@@ -47,13 +50,14 @@ impl<'a> Script<'a> {
         for _ in 0..script.prng.one_of(&[1, 1, 2]) {
             script.episode();
         }
-        // An idle cluster settles at a fraction of the cost.
+        // Usually stop the load: an idle cluster is much cheaper to simulate while it settles.
         if !script.prng.once_in(4) {
             script.ask(Command::SetLoad { tables: Vec::new(), writes_per_minute: 0 });
         }
         script.actions
     }
 
+    /// Appends up to two disturbances, one main event, and up to two follow-up actions.
     fn episode(&mut self) {
         for _ in 0..self.prng.one_of(&[0, 1, 1, 1, 2]) {
             self.disturb();
@@ -79,12 +83,15 @@ impl<'a> Script<'a> {
         self.actions.push(Action::Wait(ms));
     }
 
-    /// Something is slow or under way when the failure comes.
+    /// Makes something slow or unfinished when the failure comes: a link, a disk, a scale-in, a
+    /// split or a new TiFlash replica.
     fn disturb(&mut self) {
         let Some(store) = self.some_running() else { return };
-        let (engine, by_ms) = (self.engine_of(store), self.prng.one_of(&[2 * SECOND, 8 * SECOND]));
+        let engine = self.engine_of(store);
+        let by_ms = self.prng.one_of(&[2 * SECOND, 8 * SECOND]);
         let mut others = self.of_engine(&self.running(), Engine::TiKv);
         others.retain(|other| *other != store);
+
         match self.prng.between(1, 10) {
             _ if others.is_empty() => return,
             1..=3 => self.ask(Command::Delay { links: Links::one_way(&others, &[store]), by_ms }),
@@ -107,13 +114,14 @@ impl<'a> Script<'a> {
         self.rest(&[2 * SECOND, 5 * SECOND, 5 * SECOND, 45 * SECOND]);
     }
 
-    /// Stores fail together. They come back, are scaled in, or are given up.
+    /// Stops a group of stores, and then restarts them, scales them in, or runs unsafe recovery.
     fn fail(&mut self) {
         let failed = self.failure_domain();
         if failed.is_empty() {
             return;
         }
         self.stopped.extend(failed.iter().copied());
+
         // A disturbance holds back one store. With more than three replicas several voters
         // survive, so the links to all of them may slow down before a large failure.
         let failing = self.of_engine(&failed, Engine::TiKv);
@@ -123,26 +131,31 @@ impl<'a> Script<'a> {
             self.ask(Command::Delay { links, by_ms: 8 * SECOND });
             self.rest(&[5 * SECOND]);
         }
+
         self.ask(Command::StopStores(failed.clone()));
         if !self.prng.once_in(4) {
             self.ask(Command::Heal(None));
         }
         self.rest(&WHILES_MS);
-        let is_one = failing.len() < 2;
-        match self.prng.between(1, if is_one { 4 } else { 10 }) {
+
+        // Unsafe recovery is more likely if several TiKV stores have failed.
+        let max_choice = if failing.len() < 2 { 4 } else { 10 };
+        match self.prng.between(1, max_choice) {
             1 | 2 => {
                 self.stopped.retain(|store| !failed.contains(store));
                 self.ask(Command::StartStores(failed));
             }
             3 => {
-                failed.into_iter().for_each(|store| self.ask(PdCommand::DeleteStore(store).into()))
+                for store in failed {
+                    self.ask(PdCommand::DeleteStore(store).into());
+                }
             }
             _ => self.give_up(),
         }
         self.rest(&WHILES_MS);
     }
 
-    /// One store, a zone, or voters of one Region: any of them may share a switch or a mistake.
+    /// Picks running stores that fail together: one store, a zone, or voters of one Region.
     fn failure_domain(&mut self) -> Vec<StoreId> {
         let Some(store) = self.some_running() else { return Vec::new() };
         let meta = self.metas().find(|meta| meta.id == store);
@@ -155,20 +168,22 @@ impl<'a> Script<'a> {
                 let region = &self.setup.regions[self.prng.below(self.setup.regions.len())].region;
                 let voters = region.peers.iter().filter(|peer| peer.role == PeerRole::Voter);
                 let voters = Vec::from_iter(voters.map(|peer| peer.store));
+                // Usually just enough voters to lose the majority.
                 let count =
                     if self.prng.once_in(5) { voters.len() } else { voters.len().div_ceil(2) };
-                let mut some = self.prng.some_of(&voters, count);
+                let mut chosen = self.prng.some_of(&voters, count);
                 if self.prng.once_in(4) {
-                    some.push(store);
+                    chosen.push(store);
                 }
-                some
+                chosen
             }
         };
         failed.retain(|store| !self.stopped.contains(store));
         SortedSet::from_iter(failed).into_iter().collect()
     }
 
-    /// Unsafe recovery. Now and then the operator forgets a store, or lets PD find them.
+    /// Runs unsafe recovery for the stopped stores. Now and then the operator adds a new store
+    /// first, or forgets to name one of the stopped ones.
     fn give_up(&mut self) {
         if self.prng.once_in(4) {
             self.add_like_another();
@@ -181,25 +196,27 @@ impl<'a> Script<'a> {
         self.rest(&[70 * SECOND]);
     }
 
-    /// A running store is scaled in, and then cleared away in some order.
+    /// Scales a running store in. Then it may be stopped and its tombstone removed, in any order.
     fn retire(&mut self) {
         let Some(store) = self.some_running() else { return };
         self.ask(PdCommand::DeleteStore(store).into());
         self.rest(&WHILES_MS);
         self.stopped.insert(store);
-        let both = [Command::StopStores(vec![store]), PdCommand::RemoveTombstone.into()];
+        let cleanups = [Command::StopStores(vec![store]), PdCommand::RemoveTombstone.into()];
         let count = self.prng.between(0, 2) as usize;
-        for command in self.prng.some_of(&both, count) {
+        for command in self.prng.some_of(&cleanups, count) {
             self.ask(command);
             self.rest(&[2 * SECOND, 70 * SECOND]);
         }
     }
 
-    /// PD is lost and rebuilt, perhaps with a part of the stores, and the rest start one by one.
+    /// Loses PD, perhaps with some stores, and rebuilds it. The surviving stores then start, and
+    /// unsafe recovery removes the lost ones.
     fn rebuild_pd(&mut self) {
         let lost = if self.prng.once_in(2) { self.failure_domain() } else { Vec::new() };
         self.ask(Command::StopStores(self.running()));
         self.stopped.extend(lost.iter().copied());
+
         self.ask(PdCommand::StopPd.into());
         self.ask(PdCommand::ForceNewPdCluster.into());
         self.rest(&[10 * SECOND]);
@@ -207,9 +224,10 @@ impl<'a> Script<'a> {
             self.ask(command.into());
         }
         self.rest(&[10 * SECOND]);
+
         let running = self.running();
-        let at_once = if self.prng.once_in(2) { 1 } else { running.len().max(1) };
-        for stores in running.chunks(at_once) {
+        let batch_size = if self.prng.once_in(2) { 1 } else { running.len().max(1) };
+        for stores in running.chunks(batch_size) {
             self.ask(Command::StartStores(stores.to_vec()));
             self.rest(&[20 * SECOND, 40 * SECOND]);
         }
@@ -219,7 +237,7 @@ impl<'a> Script<'a> {
         }
     }
 
-    /// An everyday action after the worst is over.
+    /// Appends an everyday action, such as follows a failure.
     fn tidy_up(&mut self) {
         match self.prng.between(1, 8) {
             1 | 2 => self.change_tiflash(),
@@ -238,23 +256,30 @@ impl<'a> Script<'a> {
         self.rest(&[10 * SECOND, MINUTE]);
     }
 
-    /// A table gets a number of TiFlash replicas that the running stores can hold, perhaps anew.
+    /// Sets a table's TiFlash replicas to a count that the running stores can hold. Half of the
+    /// time it drops the existing replicas first.
     fn change_tiflash(&mut self) {
-        let most = self.of_engine(&self.running(), Engine::TiFlash).len().min(2) as u64;
-        let (Some(table), 1..) = (self.some_table(), most) else { return };
+        let max_count = self.of_engine(&self.running(), Engine::TiFlash).len().min(2) as u64;
+        let Some(table) = self.some_table() else { return };
+        if max_count == 0 {
+            return;
+        }
+
         if self.prng.once_in(2) {
             self.ask(Command::SetTiflashReplica { table: table.clone(), count: 0 });
         }
-        let count = self.prng.between(1, most);
+        let count = self.prng.between(1, max_count);
         self.ask(Command::SetTiflashReplica { table, count });
     }
 
-    /// A new store of the kind and in the place of one that the cluster has.
+    /// Adds a store with the engine and the labels of a random existing one.
     fn add_like_another(&mut self) {
         let known = Vec::from_iter(self.metas().cloned());
-        let Some(last) = known.iter().map(|meta| meta.id.0).max() else { return };
-        let (id, like) = (StoreId(last + 1), self.prng.one_of(&known));
-        let meta = StoreMeta { id, address: StoreMeta::usual_address(id, like.engine), ..like };
+        let Some(last_id) = known.iter().map(|meta| meta.id.0).max() else { return };
+        let id = StoreId(last_id + 1);
+        let template = self.prng.one_of(&known);
+        let address = StoreMeta::usual_address(id, template.engine);
+        let meta = StoreMeta { id, address, ..template };
         self.added.push(meta.clone());
         self.ask(Command::AddStores(vec![meta]));
     }

@@ -1,6 +1,5 @@
-//! What is asked of PD beyond recoveries and single members: regions are split and merged, leaders
-//! are kept off stores, two data centres are replicated over, limits change; and what matches PD
-//! itself. And clients that read.
+//! Random PD commands: splits and merges, schedulers, DR Auto-Sync, settings, and the loss of PD's
+//! own data. Also the read load of clients.
 
 use sim::command::SplitPolicy;
 use sim::ids::{MINUTE, SECOND};
@@ -12,7 +11,8 @@ use sim::{AddOperator, Command, Halt, PdCommand, RegionId, Scheduler, Setting};
 
 use super::Script;
 
-/// More ids than any plan hands out, and fewer than `pd-recover --from-old-member` leaves out.
+/// The `--alloc-id` of a rebuilt PD: above any ID that a sequence allocates, and below the gap
+/// that `pd-recover --from-old-member` leaves.
 const ALLOC_ID: u64 = 50_000_000;
 
 impl Script<'_> {
@@ -20,17 +20,16 @@ impl Script<'_> {
         self.ask(Command::Pd(command));
     }
 
-    /// Regions are split, and merged into their neighbours by hand or by PD.
+    /// Splits a Region, merges two, or changes the settings by which PD merges Regions itself.
     pub(super) fn reshape(&mut self) {
         match self.prng.between(1, 5) {
             1 | 2 => {
                 let region = self.region();
-                let (policy, keys) = match self.prng.once_in(2) {
-                    true => (SplitPolicy::UseKey, self.keys()),
-                    false => {
-                        let policies = [SplitPolicy::Scan, SplitPolicy::Approximate];
-                        (self.prng.one_of(&policies), Vec::new())
-                    }
+                let (policy, keys) = if self.prng.once_in(2) {
+                    (SplitPolicy::UseKey, self.keys())
+                } else {
+                    let policies = [SplitPolicy::Scan, SplitPolicy::Approximate];
+                    (self.prng.one_of(&policies), Vec::new())
                 };
                 self.ask_pd(PdCommand::SplitRegion { region, policy, keys });
             }
@@ -47,7 +46,7 @@ impl Script<'_> {
         }
     }
 
-    /// One or two keys of rows that no region begins at when the plan does.
+    /// One or two row keys of a random table, at which no Region of the setup begins.
     fn keys(&mut self) -> Vec<Key> {
         let tables: Vec<_> = self.setup.tables.iter().map(|table| table.id).collect();
         let table = self.prng.one_of(&tables);
@@ -57,7 +56,7 @@ impl Script<'_> {
         rows.iter().take(count).map(|row| Key::record(table, *row)).collect()
     }
 
-    /// Mostly a region and the one beside it.
+    /// Two adjacent Regions in random order, or now and then any two.
     fn neighbours(&mut self) -> (RegionId, RegionId) {
         let mut regions: Vec<_> = self.setup.regions.iter().map(|setup| &setup.region).collect();
         regions.order_by(|a, b| a.start.cmp(&b.start));
@@ -65,12 +64,12 @@ impl Script<'_> {
         if last == 0 || self.prng.once_in(8) {
             return (self.region(), self.region());
         }
-        let at = self.prng.between(1, last as u64) as usize;
-        let (left, right) = (regions[at - 1].id, regions[at].id);
+        let index = self.prng.between(1, last as u64) as usize;
+        let (left, right) = (regions[index - 1].id, regions[index].id);
         if self.prng.once_in(2) { (left, right) } else { (right, left) }
     }
 
-    /// Leaders are kept off a store, or may lie as they lie.
+    /// Randomly adds or removes the evict-leader or balance-leader scheduler.
     pub(super) fn set_schedulers(&mut self) {
         let store = self.store();
         let command = self.prng.one_of(&[
@@ -83,7 +82,7 @@ impl Script<'_> {
         self.ask_pd(command);
     }
 
-    /// DR Auto-Sync is switched on over the two zones, or off again.
+    /// Switches DR Auto-Sync on over the two zones, or one time in four, off.
     pub(super) fn replicate_over_two(&mut self) {
         let set = |option| PdCommand::SetReplication(option);
         if self.prng.once_in(4) {
@@ -105,7 +104,7 @@ impl Script<'_> {
         }
     }
 
-    /// PD acts of its own accord or not, and has more or less patience.
+    /// Halts or resumes PD's scheduling, or changes `max-store-down-time`.
     pub(super) fn configure(&mut self) {
         let ms = self.prng.one_of(&[MINUTE, 5 * MINUTE, 30 * MINUTE]);
         let command = self.prng.one_of(&[
@@ -116,12 +115,13 @@ impl Script<'_> {
         self.ask_pd(command);
     }
 
-    /// A recovery is broken off; or, seldom, PD loses all of its disks and gets its identity back,
-    /// or by mistake another.
+    /// Usually aborts an unsafe recovery. Otherwise PD loses all its disks and is rebuilt, with the
+    /// right cluster ID or, by mistake, with another.
     pub(super) fn upset_pd(&mut self) {
         if !self.prng.once_in(4) {
             return self.ask_pd(PdCommand::AbortRecovery);
         }
+
         for command in [PdCommand::StopPd, PdCommand::LosePdDisks, PdCommand::StartPd] {
             self.ask_pd(command);
         }
@@ -131,7 +131,8 @@ impl Script<'_> {
         self.ask_pd(PdCommand::StopPd);
         self.ask_pd(PdCommand::StartPd);
         self.pause(6 * SECOND, 20 * SECOND);
-        // Stores that run do not register.
+
+        // A store only registers with PD when it starts.
         for store in self.running() {
             self.ask(Command::StopStores(vec![store]));
             self.ask(Command::StartStores(vec![store]));
@@ -139,14 +140,14 @@ impl Script<'_> {
         }
     }
 
-    /// Clients read, and query what only TiFlash may answer.
+    /// Sets a random rate of reads, or of queries that only TiFlash may answer.
     pub(super) fn ask_clients(&mut self) {
         let table = self.table();
         let tables = self.prng.one_of(&[vec![], vec![table]]);
-        let a_minute = self.prng.one_of(&[0, 6, 60, 120]);
+        let per_minute = self.prng.one_of(&[0, 6, 60, 120]);
         let command = self.prng.one_of(&[
-            Command::SetReads { tables: tables.clone(), reads_per_minute: a_minute },
-            Command::SetQueries { tables, queries_per_minute: a_minute },
+            Command::SetReads { tables: tables.clone(), reads_per_minute: per_minute },
+            Command::SetQueries { tables, queries_per_minute: per_minute },
         ]);
         self.ask(command);
     }

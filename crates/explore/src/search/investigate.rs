@@ -1,7 +1,8 @@
-//! From a hit to a finding: other seeds confirm it, it shrinks, and its story is played once more.
+//! Turns a *hit* (a random sequence that ended with a harm) into a *finding*.
 //!
-//! A hit has to hold with most seeds, before and after it shrinks. Shrinking removes every step and
-//! every store that the harm does not need. The harm then has to outlast the longest settling time.
+//! The harm has to occur with most seeds, before and after shrinking. Shrinking removes every step
+//! and every store that the harm does not need. The sequence is then written as a story and played
+//! once more, in which the harm has to outlast the longest settling time.
 
 use sim::Command;
 use sim::ids::{MINUTE, SECOND};
@@ -13,24 +14,27 @@ use crate::script::Action;
 use crate::shrink::{leave_out, stores_of, without};
 use crate::{Behaviors, Host, Progress};
 
-/// The lengths that a wait is shortened to, if the harm stays.
+/// The round durations to which shrinking tries to shorten a wait.
 const ROUND_WAITS_MS: [u64; 2] = [5 * SECOND, MINUTE];
 
 impl Search {
-    /// `None` if the hit was luck or passes with time, or if the host ends the search first.
+    /// Confirms and shrinks a hit, and finds the behaviors that cause it. Returns `None` if the
+    /// harm depends on the seed or heals by itself, or if the host stops the search first.
     pub(super) fn investigate(&self, mut hit: Hit, host: &impl Host) -> Option<Finding> {
         if !hit.is_confirmed(&Plays::of(&self.sequence(&hit.actions)), host) {
             return None;
         }
+
         host.show(Progress::Shrinking(&hit.actions));
         hit.actions = self.shrink(&hit, host);
         let sequence = self.sequence(&hit.actions);
-        let plays = Plays::of(&sequence);
-        if host.is_over() || !hit.is_confirmed(&plays, host) {
+        let cache = Plays::of(&sequence);
+        if host.is_over() || !hit.is_confirmed(&cache, host) {
             return None;
         }
+
         let behaviors = match hit.spared {
-            Some(spared) => plays.deciding(&hit.fact, [hit.release, spared], host),
+            Some(spared) => cache.deciding(&hit.fact, [hit.release, spared], host),
             None => Behaviors::default(),
         };
         let (scenario, progress) = self.story(&hit, &behaviors)?;
@@ -47,82 +51,101 @@ impl Search {
         })
     }
 
-    /// The sequence without every step and every store that the harm does not need.
+    /// Shrinks the hit's sequence until no step, store or wait can be removed or reduced.
     fn shrink(&self, hit: &Hit, host: &impl Host) -> Vec<Action> {
-        // A second seed keeps the sequence from shrinking to one that only luck makes a hit.
-        let mut still_hits = |actions: &[Action]| {
-            let sequence = self.sequence(actions);
-            let plays = Plays::of(&sequence);
-            let play = |release: sim::Release, turn| plays.outcome(release.knobs(), turn);
-            let is_spared = |release, turn| {
-                play(release, turn).facts().is_some_and(|facts| !facts.contains(&hit.fact))
-            };
-            let hits = |turn| {
-                play(hit.release, turn).has(&hit.fact)
-                    && hit.spared.is_none_or(|it| is_spared(it, turn))
-            };
-            let stays = !host.is_over() && hits(0) && hits(1);
-            if stays {
+        let still_hits = |actions: &[Action]| {
+            let reproduces = !host.is_over() && self.reproduces(hit, actions);
+            if reproduces {
                 host.show(Progress::Shrinking(actions));
             }
-            stays
+            reproduces
         };
+
         let mut actions = hit.actions.clone();
         loop {
             let before = actions.clone();
-            // The first action is the load, and less of it makes every other attempt cheaper.
-            if let Some(Action::Command(Command::SetLoad { tables, writes_per_minute: 61.. })) =
-                actions.first()
+            // Reduce the load first, because that makes every later attempt cheaper.
+            if let Some(lighter) = with_lighter_load(&actions)
+                && still_hits(&lighter)
             {
-                let lighter = Command::SetLoad { tables: tables.clone(), writes_per_minute: 60 };
-                let lighter = [&[Action::Command(lighter)], &actions[1..]].concat();
-                if still_hits(&lighter) {
-                    actions = lighter;
-                }
+                actions = lighter;
             }
-            leave_out(&mut actions, &mut still_hits);
+            leave_out(&mut actions, still_hits);
             actions = join_waits(actions);
-            let mut at = 0;
-            while at < actions.len() {
-                let candidates = smaller(&actions[at]).into_iter().map(|action| {
-                    let mut changed = actions.clone();
-                    changed[at] = action;
-                    changed
-                });
-                match Vec::from_iter(candidates).into_iter().find(|changed| still_hits(changed)) {
-                    Some(changed) => actions = changed,
-                    None => at += 1,
-                }
-            }
+            shrink_each_action(&mut actions, still_hits);
             if actions == before {
                 return actions;
             }
         }
     }
+
+    /// Whether `actions` cause the hit's harm in its release, and not in the unaffected one.
+    fn reproduces(&self, hit: &Hit, actions: &[Action]) -> bool {
+        let sequence = self.sequence(actions);
+        let cache = Plays::of(&sequence);
+        let is_unharmed = |release: sim::Release, seed_index| {
+            let outcome = cache.outcome(release.knobs(), seed_index);
+            outcome.facts().is_some_and(|facts| !facts.contains(&hit.fact))
+        };
+        let reproduces_with = |seed_index| {
+            cache.outcome(hit.release.knobs(), seed_index).has(&hit.fact)
+                && hit.spared.is_none_or(|release| is_unharmed(release, seed_index))
+        };
+        // A second seed keeps the sequence from shrinking to one that only hits by chance.
+        reproduces_with(0) && reproduces_with(1)
+    }
 }
 
 impl Hit {
-    /// Whether other seeds end in the same way.
-    fn is_confirmed(&self, plays: &Plays<'_, Sequence<'_>>, host: &impl Host) -> bool {
-        let count = |release| plays.count(&self.fact, release, host);
-        let own = count(self.release);
-        own.is_majority() && self.spared.is_none_or(|spared| own.exceeds(count(spared)))
+    /// Whether most seeds produce the harm, and clearly more than in the unaffected release.
+    fn is_confirmed(&self, cache: &Plays<'_, Sequence<'_>>, host: &impl Host) -> bool {
+        let count_in = |release| cache.count(&self.fact, release, host);
+        let count = count_in(self.release);
+        count.is_majority() && self.spared.is_none_or(|release| count.exceeds(count_in(release)))
     }
 }
 
-/// The same action with a shorter time, or without one of its stores.
+/// The sequence with one write a second, if it begins by setting a heavier load.
+fn with_lighter_load(actions: &[Action]) -> Option<Vec<Action>> {
+    let (first, rest) = actions.split_first()?;
+    let Action::Command(Command::SetLoad { tables, writes_per_minute: 61.. }) = first else {
+        return None;
+    };
+    let lighter = Command::SetLoad { tables: tables.clone(), writes_per_minute: 60 };
+    Some([&[Action::Command(lighter)], rest].concat())
+}
+
+/// Replaces each action by smaller variants, for as long as `still_hits` accepts the sequence.
+fn shrink_each_action(actions: &mut Vec<Action>, still_hits: impl Fn(&[Action]) -> bool) {
+    let mut index = 0;
+    while index < actions.len() {
+        let mut candidates = smaller(&actions[index]).into_iter().map(|variant| {
+            let mut candidate = actions.clone();
+            candidate[index] = variant;
+            candidate
+        });
+        match candidates.find(|candidate| still_hits(candidate)) {
+            Some(candidate) => *actions = candidate,
+            None => index += 1,
+        }
+    }
+}
+
+/// The variants of an action with a shorter wait, or without one of its stores.
 fn smaller(action: &Action) -> Vec<Action> {
     match action {
         Action::Wait(ms) => {
-            ROUND_WAITS_MS.into_iter().filter(|it| it < ms).map(Action::Wait).collect()
+            ROUND_WAITS_MS.into_iter().filter(|shorter| shorter < ms).map(Action::Wait).collect()
         }
         Action::Command(_) | Action::Upgrade(_) => {
-            let fewer = stores_of(action).into_iter().filter_map(|it| without(action.clone(), it));
-            fewer.filter(|fewer| fewer != action).collect()
+            let stores = stores_of(action).into_iter();
+            let variants = stores.filter_map(|store| without(action.clone(), store));
+            variants.filter(|variant| variant != action).collect()
         }
     }
 }
 
+/// Merges consecutive waits into one.
 fn join_waits(actions: Vec<Action>) -> Vec<Action> {
     let mut joined = Vec::new();
     for action in actions {

@@ -1,7 +1,11 @@
-//! Tries random sequences on a cluster until one ends as wanted, and makes a finding of it.
+//! Tries random sequences of actions on a cluster, looking for one that ends with a harm.
 //!
-//! A search goes in rounds. A round's tries are independent of each other, and then its first new
-//! hits are investigated. So the findings depend on the seed and the number of tries, and not on
+//! A *try* plays one sequence. A try that ends as the goal asks is a *hit*. A hit that other seeds
+//! confirm is shrunk, and becomes a *finding* (`investigate.rs`). Kinds of harm are ordered worst
+//! first. Start at [`Search::round`].
+//!
+//! A search goes in rounds: a round's tries are independent of each other, and its new hits are
+//! investigated afterwards. So the findings depend on the seed and the number of tries, and not on
 //! the number of cores.
 
 mod investigate;
@@ -24,19 +28,19 @@ pub use words::step_title;
 
 const ROUND: u64 = 24;
 
-/// The tries after which a search for an audience gives up.
+/// The number of tries after which a demonstration ([`Search::first`]) gives up.
 const MOST_TRIES: u64 = 240;
 
-/// The tries in which it passes over differences that applications do not notice.
+/// For this many tries, a demonstration ignores differences that applications do not notice.
 const PATIENT_TRIES: u64 = 160;
 
-/// It reduces a cluster with more Regions, so that nobody waits long.
+/// A demonstration reduces a cluster with more Regions than this, so that nobody waits long.
 const FEW_REGIONS: usize = 12;
 
 /// The time before the first try's action. Every Region has elected a leader by then.
 const WARM_UP_MS: u64 = 30 * SECOND;
 
-/// The thing that a search looks for.
+/// What a search looks for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Goal {
     /// A harm that one of two releases has, and the other does not.
@@ -48,11 +52,11 @@ pub enum Goal {
 /// A sequence that cannot be shortened, and the harm that it ends with.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
-    /// The worst harm that the search was after.
+    /// The worst harm of the sequence that matches the search's goal.
     pub fact: Fact,
-    /// The release that has it.
+    /// The release that has the harm.
     pub release: Release,
-    /// The release that does not, in a search for differences.
+    /// The release that does not have the harm, in a search for differences.
     pub spared: Option<Release>,
     /// The behaviors that make the difference.
     pub behaviors: Behaviors,
@@ -67,13 +71,13 @@ pub struct Finding {
 }
 
 impl Finding {
-    /// The number of machines and links that fail in it.
+    /// The number of machines and links that fail in the sequence.
     pub fn failures(&self) -> usize {
         failures(&self.actions)
     }
 }
 
-/// A try that has ended as wanted, perhaps by luck.
+/// A try that has ended as the goal asks, but perhaps only with this seed.
 struct Hit {
     fact: Fact,
     release: Release,
@@ -86,7 +90,9 @@ struct Hit {
 pub struct Search {
     /// The scenario whose cluster is searched.
     cluster: Scenario,
+    /// The number of kinds of Region, if the cluster was reduced to one of each.
     kinds: Option<usize>,
+    /// The actions before each sequence: PD's settings, and the warm-up.
     prelude: Vec<Action>,
     goal: Goal,
     seed: u64,
@@ -94,13 +100,13 @@ pub struct Search {
     before: Outcome,
     tries: u64,
     found: Vec<Finding>,
-    /// The least harm that is worth a finding.
+    /// The mildest kind of harm that is worth a finding.
     pub least: Aspect,
 }
 
 impl Search {
-    /// Begins a search on the cluster of a scenario, which is reduced if it is large. Of its steps,
-    /// only the settings of PD before the first other line count, as part of the cluster.
+    /// Begins a search on the cluster of a scenario, which is reduced if it is large. The steps are
+    /// ignored, except for the PD settings with which the first step begins.
     ///
     /// # Errors
     /// If the cluster cannot be built.
@@ -108,8 +114,8 @@ impl Search {
         Search::within(MOST_REGIONS, cluster, goal, seed)
     }
 
-    /// Searches for an audience: one try after the other, up to the first finding. The result
-    /// depends on the arguments alone, so it can be rehearsed.
+    /// Searches for a demonstration: one try at a time, up to the first difference between two
+    /// releases. The result depends on the arguments alone, so it can be rehearsed.
     ///
     /// # Errors
     /// If the cluster cannot be built.
@@ -121,6 +127,7 @@ impl Search {
     ) -> Result<Option<Finding>, SetupError> {
         let mut search = Search::within(FEW_REGIONS, cluster, Goal::Difference(a, b), seed)?;
         for number in 1..=MOST_TRIES {
+            // Prefer a harm that applications notice, and settle for a milder one later.
             search.least =
                 if number <= PATIENT_TRIES { Aspect::TiflashMissing } else { Aspect::Lookups };
             search.round(number, host);
@@ -131,26 +138,31 @@ impl Search {
         Ok(search.found.pop())
     }
 
+    /// Begins a search with the PD settings that open the scenario's first step. A cluster with
+    /// more than `max_regions` Regions is reduced.
     fn within(
-        most_regions: usize,
+        max_regions: usize,
         cluster: Scenario,
         goal: Goal,
         seed: u64,
     ) -> Result<Search, SetupError> {
-        let lines = cluster.steps.iter().take(1).flat_map(|step| &step.lines);
-        let settings = lines.map_while(|line| {
-            let Request::Command(command) = &line.request else { return None };
-            is_setting(command).then(|| command.clone())
-        });
-        let settings = settings.collect();
-        if most_regions < cluster.setup.regions.len() {
+        let mut settings = Vec::new();
+        for line in cluster.steps.iter().take(1).flat_map(|step| &step.lines) {
+            let Request::Command(command) = &line.request else { break };
+            if !is_setting(command) {
+                break;
+            }
+            settings.push(command.clone());
+        }
+
+        if cluster.setup.regions.len() > max_regions {
             return Search::reduced(cluster, settings, goal, seed);
         }
         Search::after(cluster, settings, goal, seed)
     }
 
-    /// Begins a search on one Region of each kind. The commands complete the cluster's state, in
-    /// place of the scenario's steps.
+    /// Begins a search on a cluster reduced to one Region of each kind. `commands` are applied
+    /// before each try, in place of the scenario's steps.
     ///
     /// # Errors
     /// If the cluster cannot be built.
@@ -160,22 +172,25 @@ impl Search {
         goal: Goal,
         seed: u64,
     ) -> Result<Search, SetupError> {
-        let kinds;
-        (cluster.setup, kinds) = reduce(&cluster.setup);
+        let (reduced_setup, kinds) = reduce(&cluster.setup);
+        cluster.setup = reduced_setup;
         // The few Regions are spread unevenly. If PD moved them, a finding would name stores that
         // share no Region in the whole cluster.
         commands.push(PdCommand::RemoveScheduler(Scheduler::BalanceRegion).into());
         Ok(Search { kinds: Some(kinds), ..Search::after(cluster, commands, goal, seed)? })
     }
 
+    /// Begins a search in which each try starts with `commands` and a warm-up.
     fn after(
         cluster: Scenario,
         commands: Vec<Command>,
         goal: Goal,
         seed: u64,
     ) -> Result<Search, SetupError> {
+        // Build the cluster once, so that the tries can rely on a valid setup.
         let (Goal::Difference(release, _) | Goal::Damage(release)) = goal;
         Cluster::new(&cluster.setup, release.knobs(), seed)?;
+
         let mut prelude = Vec::from_iter(commands.into_iter().map(Action::Command));
         prelude.push(Action::Wait(WARM_UP_MS));
         let mut search = Search {
@@ -189,6 +204,8 @@ impl Search {
             found: Vec::new(),
             least: Aspect::Lookups,
         };
+
+        // Harms that the untouched cluster already has do not count as damage.
         if let Goal::Damage(_) = goal {
             search.before = search.sequence(&[]).play(release.knobs(), 0).outcome;
             search.least = Aspect::Unavailable;
@@ -215,15 +232,16 @@ impl Search {
         self.before.facts().into_iter().flatten().filter(|fact| fact.aspect <= self.least)
     }
 
-    /// Plays one round, or less of it if that would make more than `most` tries in all.
-    pub fn round(&mut self, most: u64, host: &impl Host) {
-        let numbers = Vec::from_iter(self.tries + 1..=most.min(self.tries + ROUND));
-        let tried =
+    /// Plays one round of tries, up to a total of `max_tries`, and investigates the new hits.
+    pub fn round(&mut self, max_tries: u64, host: &impl Host) {
+        let numbers: Vec<_> = (self.tries + 1..=max_tries.min(self.tries + ROUND)).collect();
+        // A try that the host has cancelled gives `None`, and one without a hit `Some(None)`.
+        let results =
             host.map(&numbers, |number| (!host.is_over()).then(|| self.try_one(*number, host)));
-        self.tries += tried.iter().flatten().count() as u64;
+        self.tries += results.iter().flatten().count() as u64;
 
-        // Hits of one kind are mostly the same difference, so the smallest stands for the others.
-        let mut hits = Vec::from_iter(tried.into_iter().flatten().flatten());
+        // Hits of one kind are mostly the same difference, so only the smallest is investigated.
+        let mut hits: Vec<_> = results.into_iter().flatten().flatten().collect();
         hits.order_by_key(|hit| (hit.fact.aspect, hit.release, failures(&hit.actions), hit.number));
         hits.dedup_by_key(|hit| (hit.fact.aspect, hit.release));
         for hit in hits {
@@ -240,14 +258,17 @@ impl Search {
         Sequence { setup: &self.cluster.setup, seed: self.seed, prelude: &self.prelude, actions }
     }
 
-    /// Draws and plays the sequence of this number. Returns it if it is a hit that is new.
+    /// Generates and plays the sequence of try `number`. Returns a hit unless the sequence is
+    /// harmless, or an earlier finding covers it.
     fn try_one(&self, number: u64, host: &impl Host) -> Option<Hit> {
         let mut prng = Prng::new(mix(mix(self.seed) ^ number));
         let setup = &self.cluster.setup;
         let actions = match self.goal {
+            // Ordinary sequences mostly repair their failures, so every fourth try does not.
             Goal::Damage(_) if number % 4 == 1 => Script::unattended(&mut prng, setup),
             Goal::Damage(_) | Goal::Difference(..) => Script::ordinary(&mut prng, setup),
         };
+
         let harm = self.worst_harm(&actions);
         host.show(Progress::Tried { actions: &actions, is_hit: harm.is_some() });
         let (fact, release, spared) = harm?;
@@ -255,62 +276,77 @@ impl Search {
         (!self.is_known(&hit)).then_some(hit)
     }
 
-    /// The worst harm of a sequence that is wanted, the release that has it, and the one that not.
+    /// Plays a sequence, and returns its worst harm that matches the goal, the release that has the
+    /// harm, and (in a search for differences) the release that does not.
     fn worst_harm(&self, actions: &[Action]) -> Option<(Fact, Release, Option<Release>)> {
         let sequence = self.sequence(actions);
-        let plays = Plays::of(&sequence);
-        let play = |release: Release| plays.outcome(release.knobs(), 0);
-        let only_in = |own: &Outcome, other: &Outcome| {
-            // A finding can claim that there are dead members, but not on which store.
-            let other = other.facts()?;
-            let has_dead_members = other.iter().any(|it| it.aspect == Aspect::DeadMembers);
-            let mut differing = own.facts()?.difference(other);
-            let worst =
-                differing.find(|it| it.aspect != Aspect::DeadMembers || !has_dead_members)?;
-            (worst.aspect <= self.least).then(|| worst.clone())
-        };
+        let cache = Plays::of(&sequence);
+        let outcome_in = |release: Release| cache.outcome(release.knobs(), 0);
         match self.goal {
-            Goal::Damage(release) => Some((only_in(&play(release), &self.before)?, release, None)),
+            Goal::Damage(release) => {
+                let fact = self.worst_extra_harm(&outcome_in(release), &self.before)?;
+                Some((fact, release, None))
+            }
             Goal::Difference(a, b) => {
-                let (in_a, in_b) = (play(a), play(b));
-                let of_a = only_in(&in_a, &in_b).map(|fact| (fact, a, Some(b)));
-                of_a.into_iter().chain(only_in(&in_b, &in_a).map(|fact| (fact, b, Some(a)))).min()
+                let [in_a, in_b] = [a, b].map(outcome_in);
+                let only_a = self.worst_extra_harm(&in_a, &in_b).map(|fact| (fact, a, Some(b)));
+                let only_b = self.worst_extra_harm(&in_b, &in_a).map(|fact| (fact, b, Some(a)));
+                only_a.into_iter().chain(only_b).min()
             }
         }
     }
 
-    /// Whether a finding makes a hit not worth investigating.
+    /// The worst harm that `outcome` has and `other` does not, if it is bad enough for a finding.
+    fn worst_extra_harm(&self, outcome: &Outcome, other: &Outcome) -> Option<Fact> {
+        let other_facts = other.facts()?;
+        let mut extra = outcome.facts()?.difference(other_facts);
+
+        // A finding can claim that there are dead members, but not on which store. So they are no
+        // difference if both outcomes have some.
+        let is_dead_members = |fact: &Fact| fact.aspect == Aspect::DeadMembers;
+        let other_has_dead_members = other_facts.iter().any(is_dead_members);
+        let worst = extra.find(|fact| !(other_has_dead_members && is_dead_members(fact)))?;
+        (worst.aspect <= self.least).then(|| worst.clone())
+    }
+
+    /// Whether an earlier finding covers `hit`, so that investigating it would show nothing new.
     fn is_known(&self, hit: &Hit) -> bool {
-        let mut own = self.found.iter().filter(|found| found.release == hit.release);
-        own.any(|found| match hit.spared {
-            // Shrinking seldom takes away more than half of the failures.
+        let mut findings = self.found.iter().filter(|finding| finding.release == hit.release);
+        findings.any(|finding| match hit.spared {
+            // A search for damage wants fewer failures, and shrinking seldom removes over half.
             None => {
-                found.fact.aspect == hit.fact.aspect
-                    && 2 * found.failures() <= failures(&hit.actions) + 1
+                finding.fact.aspect == hit.fact.aspect
+                    && 2 * finding.failures() <= failures(&hit.actions) + 1
             }
-            Some(spared) => {
-                let (knobs, other) = (found.behaviors.knobs.iter(), spared.knobs());
-                let mended =
-                    knobs.fold(hit.release.knobs(), |it, knob| knob.set(it, knob.get(&other)));
-                found.fact.aspect <= hit.fact.aspect
-                    && !self.sequence(&hit.actions).play(mended, 0).outcome.has(&hit.fact)
+            // A difference is covered if switching the finding's behaviors prevents this harm too.
+            Some(unaffected) => {
+                let unaffected_knobs = unaffected.knobs();
+                let mut fixed_knobs = hit.release.knobs();
+                for behavior in &finding.behaviors.knobs {
+                    fixed_knobs = behavior.set(fixed_knobs, behavior.get(&unaffected_knobs));
+                }
+                let is_at_least_as_bad = finding.fact.aspect <= hit.fact.aspect;
+                is_at_least_as_bad
+                    && !self.sequence(&hit.actions).play(fixed_knobs, 0).outcome.has(&hit.fact)
             }
         })
     }
 
-    /// Keeps the worst finding for each set of behaviors, or the smallest for each kind of damage.
+    /// Adds a finding. Only the worst is kept for each set of behaviors, and only the smallest for
+    /// each kind of damage.
     fn keep(&mut self, new: Finding) {
         let is_same = |old: &Finding| match self.goal {
             Goal::Damage(_) => old.fact.aspect == new.fact.aspect,
             Goal::Difference(..) => old.release == new.release && old.behaviors == new.behaviors,
         };
-        let rank = |it: &Finding| (it.fact.aspect, it.failures(), it.actions.len());
+        let rank =
+            |finding: &Finding| (finding.fact.aspect, finding.failures(), finding.actions.len());
         match self.found.iter().position(is_same) {
-            Some(at) if rank(&new) < rank(&self.found[at]) => self.found[at] = new,
+            Some(index) if rank(&new) < rank(&self.found[index]) => self.found[index] = new,
             Some(_) => {}
             None => self.found.push(new),
         }
-        self.found.order_by_key(|found| (found.fact.aspect, found.found_in));
+        self.found.order_by_key(|finding| (finding.fact.aspect, finding.found_in));
     }
 }
 

@@ -1,4 +1,6 @@
-//! Writes a finding as a scenario that plays as a story, and that expects what it claims.
+//! Writes a search's *hit* (a sequence that ends with a harm) as a scenario: a story with a step
+//! for each command, and `expect` lines that check the harm. In a search for differences, the
+//! scenario also plays the *unaffected* release, which does not have the harm.
 
 use commands::{Bound, Condition, Measure, holds, measured};
 use scenario::story::{Cause, Expectation, Health, Look, Subject};
@@ -15,9 +17,40 @@ use crate::shrink::stores_of;
 use crate::{Aspect, Behaviors, Fact};
 
 impl Search {
-    /// `None` unless the harm is still there when the longest time to settle has passed. The
-    /// numbers are [`Finding::progress`](super::Finding::progress).
+    /// Returns the hit's scenario and [`Finding::progress`](super::Finding::progress), or `None` if
+    /// the harm is gone after the longest settling time.
     pub(super) fn story(&self, hit: &Hit, behaviors: &Behaviors) -> Option<(Scenario, Vec<u64>)> {
+        let Hit { fact, release, spared, .. } = hit;
+        let mut story = self.draft_story(hit)?;
+
+        // The ending is written from a run of the story itself, so the file cannot claim more.
+        let mut run = Run::of_releases(story.clone(), &story.releases, None).ok()?;
+        run.start_all();
+        run.finish_script();
+        story.end = run.now();
+        let clusters: Vec<_> = run.worlds().iter().map(|simulated| &simulated.cluster).collect();
+        story.expectations = verified_expectations(fact, story.releases, &clusters)?;
+
+        let last_step = story.steps.len() - 1;
+        story.steps[last_step].looks = ending(hit, clusters[0]);
+        if let Some(spared) = spared {
+            let text = Text::of(|lang| reason(behaviors, *release, *spared, lang));
+            story.steps[last_step].text = text.clone();
+            story.causes.push(Cause { text, step: last_step });
+        }
+
+        let mut tiflash_progress = Vec::new();
+        if fact.aspect == Aspect::TiflashMissing {
+            let measure = Measure::Progress(fact.subject.clone());
+            tiflash_progress
+                .extend(clusters.iter().filter_map(|cluster| measured(&measure, cluster)));
+        }
+        Some((Scenario::parse(&story.id, &story.to_string()).ok()?, tiflash_progress))
+    }
+
+    /// The hit's scenario without its ending: the prelude, a step for each command with the waits
+    /// that follow it, and a last step in which the cluster settles.
+    fn draft_story(&self, hit: &Hit) -> Option<Scenario> {
         let Hit { fact, release, spared, .. } = hit;
         let mut steps = vec![step(words("found-start"), &self.prelude)];
         for actions in hit.actions.chunk_by(|_, next| matches!(next, Action::Wait(_))) {
@@ -31,6 +64,7 @@ impl Search {
         }
         let harm = Text::of(|lang| sentence_case(&fact.text(lang)));
         steps.push(step(harm.clone(), &[Action::Wait(LONGEST_SETTLING_MS)]));
+
         let releases = match self.goal {
             Goal::Difference(..) => Releases::two(*release, (*spared)?),
             Goal::Damage(_) => Releases::one(*release),
@@ -41,7 +75,7 @@ impl Search {
             }
             None => text!(lang, "found-damage", fact = fact.text(lang), release),
         });
-        let mut story = Scenario {
+        Some(Scenario {
             id: format!("found-{}-{}", fact.aspect.name(), hit.number),
             title: harm,
             opening,
@@ -54,52 +88,41 @@ impl Search {
             releases,
             expectations: Vec::new(),
             ..self.cluster.clone()
-        };
-
-        // The ending is written from a run of the story itself, so the file cannot claim more.
-        let mut run = Run::of_releases(story.clone(), &releases, None).ok()?;
-        run.start_all();
-        run.finish_script();
-        story.end = run.now();
-        let clusters = Vec::from_iter(run.worlds().iter().map(|world| &world.cluster));
-        let claim = claim(fact, clusters[0], clusters.get(1).copied());
-        let opposite =
-            Vec::from_iter(claim.first().map(|it| Check { holds: !it.holds, ..it.clone() }));
-        for ((release, cluster), checks) in
-            releases.into_iter().zip(&clusters).zip([claim, opposite])
-        {
-            if checks.is_empty()
-                || checks.iter().any(|it| holds(&it.condition, cluster) != it.holds)
-            {
-                return None;
-            }
-            story.expectations.push(Expectation { release, text: Text::default(), checks });
-        }
-        let last = story.steps.len() - 1;
-        story.steps[last].looks = ending(hit, clusters[0]);
-        if let Some(spared) = spared {
-            let text = Text::of(|lang| reason(behaviors, *release, *spared, lang));
-            story.steps[last].text = text.clone();
-            story.causes.push(Cause { text, step: last });
-        }
-        let mut progress = Vec::new();
-        if fact.aspect == Aspect::TiflashMissing {
-            let measure = Measure::Progress(fact.subject.clone());
-            progress.extend(clusters.iter().filter_map(|cluster| measured(&measure, cluster)));
-        }
-        Some((Scenario::parse(&story.id, &story.to_string()).ok()?, progress))
+        })
     }
+}
+
+/// The expectations that the first release ends with `fact` and the second, if any, does not.
+/// Returns `None` unless they hold in `clusters`, which have played the story in these releases.
+fn verified_expectations(
+    fact: &Fact,
+    releases: Releases,
+    clusters: &[&Cluster],
+) -> Option<Vec<Expectation>> {
+    let affected_checks = claim(fact, clusters[0], clusters.get(1).copied());
+    let first_check = affected_checks.first()?;
+    let unaffected_checks = vec![Check { holds: !first_check.holds, ..first_check.clone() }];
+
+    let mut expectations = Vec::new();
+    let checks_by_release = releases.into_iter().zip([affected_checks, unaffected_checks]);
+    for ((release, checks), cluster) in checks_by_release.zip(clusters) {
+        if checks.iter().any(|check| holds(&check.condition, cluster) != check.holds) {
+            return None;
+        }
+        expectations.push(Expectation { release, text: Text::default(), checks });
+    }
+    Some(expectations)
 }
 
 fn words(key: &'static str) -> Text {
     Text::of(|lang| lang.text(key).to_owned())
 }
 
-/// A clause as a headline. A table's name at its start keeps its case.
+/// Capitalizes a clause for use as a headline, unless it begins with a table's name (`db.table`).
 fn sentence_case(clause: &str) -> String {
-    let first = clause.split(' ').next().unwrap_or_default();
-    match first.chars().next() {
-        Some(letter) if letter.is_ascii_lowercase() && !first.contains('.') => {
+    let first_word = clause.split(' ').next().unwrap_or_default();
+    match first_word.chars().next() {
+        Some(letter) if letter.is_ascii_lowercase() && !first_word.contains('.') => {
             format!("{}{}", letter.to_ascii_uppercase(), &clause[1..])
         }
         Some(_) | None => clause.to_owned(),
@@ -122,28 +145,30 @@ fn step(title: Text, actions: &[Action]) -> Step {
     Step { title, lines: lines(actions), ..Step::default() }
 }
 
-/// A scene with the stores of a command in front. Without any, the events choose the scene.
+/// A scene that shows the stores of a command. If there are none, the events choose the scene.
 fn looks_at(action: &Action) -> Vec<Look> {
     let stores = stores_of(action);
     if stores.is_empty() { Vec::new() } else { vec![Look { stores, ..Look::default() }] }
 }
 
-/// The lines of `expect` that state a fact. The spared release has to contradict the first.
-fn claim(fact: &Fact, cluster: &Cluster, spared: Option<&Cluster>) -> Vec<Check> {
+/// The `expect` checks that state `fact` about `cluster`. They are chosen so that the first one
+/// fails in the `unaffected` cluster.
+fn claim(fact: &Fact, cluster: &Cluster, unaffected: Option<&Cluster>) -> Vec<Check> {
     let is = |condition| Check { number: 0, holds: true, condition };
     let is_not = |condition| Check { number: 0, holds: false, condition };
     let table = fact.subject.clone();
     match fact.aspect {
         Aspect::LostWrites => {
-            let least = spared.map_or(0, |spared| spared.client_stats().lost()) + 1;
+            let least = unaffected.map_or(0, |unaffected| unaffected.client_stats().lost()) + 1;
             vec![is(Condition::Within(Measure::LostWrites, Bound::AtLeast(least)))]
         }
         Aspect::Unavailable => vec![is_not(Condition::Writable(table))],
         Aspect::TiflashMissing => vec![is_not(Condition::Available(table))],
         Aspect::RecoveryFailed => vec![is(Condition::RecoveryFailed)],
         Aspect::RecoveryStuck => {
+            // Put first the way in which the recovery ended in the unaffected cluster.
             let mut ends = [Condition::RecoveryFinished, Condition::RecoveryFailed];
-            ends.order_by_key(|end| spared.is_none_or(|spared| !holds(end, spared)));
+            ends.order_by_key(|end| unaffected.is_none_or(|unaffected| !holds(end, unaffected)));
             ends.map(is_not).into()
         }
         Aspect::StuckStore => {
@@ -151,13 +176,17 @@ fn claim(fact: &Fact, cluster: &Cluster, spared: Option<&Cluster>) -> Vec<Check>
             offline(cluster).map(|store| is(Condition::StoreIs { store, state })).collect()
         }
         Aspect::LaggingMembers => {
-            let healthy = cluster.tidb().tables().map(|it| Condition::Healthy(it.name.clone()));
-            let is_spared = |it: &Condition| spared.is_none_or(|spared| holds(it, spared));
-            healthy.filter(|it| !holds(it, cluster) && is_spared(it)).map(is_not).collect()
+            let tables = cluster.tidb().tables();
+            let conditions = tables.map(|table| Condition::Healthy(table.name.clone()));
+            let tells_apart = |healthy: &Condition| {
+                !holds(healthy, cluster) && unaffected.is_none_or(|other| holds(healthy, other))
+            };
+            conditions.filter(tells_apart).map(is_not).collect()
         }
         Aspect::DeadMembers => vec![is(Condition::DeadPeers { at_least: 1 })],
         Aspect::Lookups => {
-            let at_least = 2 * spared.map_or(0, Cluster::failed_resolves) + 10;
+            // Clearly more failures than the unaffected cluster has.
+            let at_least = 2 * unaffected.map_or(0, Cluster::failed_resolves) + 10;
             vec![is(Condition::FailedResolves { at_least })]
         }
         Aspect::Refused => Vec::new(),
@@ -169,13 +198,15 @@ fn offline(cluster: &Cluster) -> impl Iterator<Item = StoreId> {
     records.filter(|(_, record)| record.state == StoreState::Offline).map(|(store, _)| *store)
 }
 
-/// The scene of the last step, which points at the harm.
+/// The scenes of the last step, which show the harm: one scene, or one for each of two releases.
 fn ending(hit: &Hit, cluster: &Cluster) -> Vec<Look> {
     let Hit { fact, release, spared, .. } = hit;
     let running = |engine| {
-        let stores = cluster.stores().filter(|it| it.is_running());
+        let stores = cluster.stores().filter(|store| store.is_running());
         Vec::from_iter(
-            stores.filter(|it| cluster.store_meta(it).engine == engine).map(|it| it.id()),
+            stores
+                .filter(|store| cluster.store_meta(store).engine == engine)
+                .map(|store| store.id()),
         )
     };
     let table = || Subject::Tables(vec![fact.subject.clone()]);
@@ -183,10 +214,10 @@ fn ending(hit: &Hit, cluster: &Cluster) -> Vec<Look> {
         Aspect::LostWrites | Aspect::Unavailable => (table(), running(Engine::TiKv)),
         Aspect::TiflashMissing => (table(), running(Engine::TiFlash)),
         Aspect::StuckStore => (Subject::States, offline(cluster).collect()),
-        Aspect::Lookups => (
-            Subject::Lookups,
-            cluster.orphaned_resolve_loops().iter().take(1).map(|it| it.0).collect(),
-        ),
+        Aspect::Lookups => {
+            let loops = cluster.orphaned_resolve_loops();
+            (Subject::Lookups, loops.iter().take(1).map(|(store, ..)| *store).collect())
+        }
         Aspect::RecoveryStuck
         | Aspect::RecoveryFailed
         | Aspect::LaggingMembers
@@ -196,15 +227,16 @@ fn ending(hit: &Hit, cluster: &Cluster) -> Vec<Look> {
     if stores.is_empty() {
         stores = cluster.stores().map(|store| store.id()).collect();
     }
+
     let look = Look { subject, stores, ..Look::default() };
     let Some(spared) = spared else { return vec![look] };
-    let side = |release: &Release, health, key| Look {
+    let scene_in = |release: &Release, health, key| Look {
         release: Some(*release),
         outcome: Some((health, words(key))),
         ..look.clone()
     };
     vec![
-        side(release, Health::Broken, "found-affected"),
-        side(spared, Health::Whole, "found-spared"),
+        scene_in(release, Health::Broken, "found-affected"),
+        scene_in(spared, Health::Whole, "found-spared"),
     ]
 }

@@ -1,10 +1,15 @@
-//! Address caches as small lists in the stores' cards, and one lookup between a store and PD, with
-//! the line that it leaves in the log.
+//! Draws each store's address cache as a list in its card, and one address lookup between a store
+//! and PD, with the line that it leaves in the store's log.
+//!
+//! The *gutter* is the margin left of the cards, and the *lane* the space between PD and the cards.
+//! *Wordings* are alternative texts, longest first. Lengths are multiples of `em`, the text size.
 
 use sim::sorted::Order;
 use text::text;
 use tool_output::log::Level;
-use view::picture::{Band, CacheState, Grid, Layout, Lookup, LookupLine, Span, Target};
+use view::picture::{
+    Band, CacheEntry, CacheState, Column, Grid, Layout, Lookup, LookupLine, Span, Target,
+};
 use view::scene::Subject;
 
 use super::item::{Area, Color, Depth, Paint, Point, Role, Shape, Stroke};
@@ -12,206 +17,280 @@ use super::movement::along;
 use super::pen::{Font, Pen};
 use super::words;
 
+/// Draws the caches and the lookup, if the panel shows them. A scene about lookups gets details.
 pub(super) fn draw(pen: &mut Pen<'_>) {
-    if pen.layout.caches.height == 0.0 {
+    let Pen { em, layout, .. } = *pen;
+    if layout.caches.height == 0.0 {
         return;
     }
-    let (em, layout) = (pen.em, pen.layout);
-    let is_subject = pen.picture.scene.subject == Subject::Lookups;
-    if layout.gutter.width > 0.0 && !is_subject {
-        let (font, room) = (Font::small(Color::Soft).at_start(), layout.gutter.width - 0.3 * em);
-        let wordings = ["picture-cache", "picture-cache-short"].map(|key| pen.lang.text(key));
-        let at = (layout.gutter.left, layout.caches.top + 0.9 * em);
-        pen.write_fitting(("caches", 0, 0), &wordings, at, font, room);
+
+    // One label in the gutter serves all caches, unless each card has its own heading.
+    let is_about_lookups = is_about_lookups(pen);
+    if layout.gutter.width > 0.0 && !is_about_lookups {
+        let font = Font::small(Color::Soft).at_start();
+        let position = (layout.gutter.left, layout.caches.top + 0.9 * em);
+        let max_width = layout.gutter.width - 0.3 * em;
+        pen.write_fitting(("caches", 0, 0), &cache_heading(pen), position, font, max_width);
     }
-    for (at, column, card) in pen.cards() {
-        if column.is_running && !(is_subject && column.is_dimmed) {
-            list(pen, at, card);
-        } else if is_subject && !column.is_running && !column.is_lost_zone {
-            let key = if words::can_return(column) { "picture-stopped" } else { "picture-removed" };
-            let (name, at) =
-                (("gone", column.stores[0].0, 0), (card.middle(), layout.caches.middle()));
-            let font = Font::small(Color::OnDark);
-            pen.write_fitting(name, &[pen.lang.text(key)], at, font, card.width - 0.2 * em);
+
+    for (_, column, card) in pen.cards() {
+        if column.is_running && !(is_about_lookups && column.is_dimmed) {
+            draw_cache(pen, column, card);
+        } else if is_about_lookups && !column.is_running && !column.is_lost_zone {
+            draw_stopped_label(pen, column, card);
         }
     }
+
     if let Some(lookup) = &pen.panel.lookup {
-        exchange(pen, lookup);
-        if is_subject {
-            failures(pen, lookup);
-            log_line(pen, lookup);
+        draw_lookup(pen, lookup);
+        if is_about_lookups {
+            draw_failure_count(pen, lookup);
+            draw_log_line(pen, lookup);
         }
     }
 }
 
-/// The entries of one cache, those that fail first.
-fn list(pen: &mut Pen<'_>, at: usize, card: Span) {
-    let (em, band, column) = (pen.em, pen.layout.caches, &pen.panel.columns[at]);
-    let is_subject = pen.picture.scene.subject == Subject::Lookups;
-    let (key, room) = (column.stores[0].0, card.width - 0.5 * em);
-    let mut top = band.top + 0.25 * em;
-    if !is_subject {
-        let paint = Paint::line(Color::Line, Stroke::Thin);
-        pen.line(("cache-rule", key, 0), (card.left, band.top), (card.right(), band.top), paint);
-    } else if band.height > 5.0 * em {
-        let wordings = ["picture-cache", "picture-cache-short"].map(|key| pen.lang.text(key));
-        let at = (card.middle(), top + 0.65 * em);
-        pen.write_fitting(("cache-name", key, 0), &wordings, at, Font::small(Color::Soft), room);
-        top += 1.35 * em;
-    }
-    let is_roomy = is_subject && band.bottom() - top > 6.0 * em;
-    // The cache that the scene is about has larger text, where that fits.
-    let is_large = is_roomy && card.width > 13.0 * em;
-    let pitch = match (is_large, is_roomy) {
+fn is_about_lookups(pen: &Pen<'_>) -> bool {
+    pen.picture.scene.subject == Subject::Lookups
+}
+
+fn cache_heading(pen: &Pen<'_>) -> [&'static str; 2] {
+    ["picture-cache", "picture-cache-short"].map(|key| pen.lang.text(key))
+}
+
+/// Draws "stopped" or "removed" in place of the cache of a store that does not run.
+fn draw_stopped_label(pen: &mut Pen<'_>, column: &Column, card: Span) {
+    let key = if words::can_return(column) { "picture-stopped" } else { "picture-removed" };
+    let name = ("gone", column.stores[0].0, 0);
+    let position = (card.middle(), pen.layout.caches.middle());
+    let max_width = card.width - 0.2 * pen.em;
+    pen.write_fitting(name, &[pen.lang.text(key)], position, Font::small(Color::OnDark), max_width);
+}
+
+/// Draws as many entries of a store's cache as fit into its card.
+fn draw_cache(pen: &mut Pen<'_>, column: &Column, card: Span) {
+    let em = pen.em;
+    let card_id = column.stores[0].0;
+    let max_width = card.width - 0.5 * em;
+    let top = draw_cache_heading(pen, card_id, card, max_width);
+
+    // A scene about lookups gets more spacing and larger text, where that fits.
+    let height = pen.layout.caches.bottom() - top;
+    let is_tall = is_about_lookups(pen) && height > 6.0 * em;
+    let has_large_text = is_tall && card.width > 13.0 * em;
+    let line_height = match (has_large_text, is_tall) {
         (true, _) => 2.3 * em,
         (false, true) => 1.7 * em,
         (false, false) => Layout::LINE * em,
     };
-    let most = (((band.bottom() - top) / pitch + 0.05) as usize).max(1);
-    // The entry of the lookup that is spelled out comes first.
-    let asked = pen.panel.lookup.as_ref().map(|lookup| lookup.target);
-    let mut entries = Vec::from_iter(&column.cache);
-    entries.order_by_key(|entry| Some(entry.target) != asked);
-    for (line, entry) in entries.into_iter().take(most).enumerate() {
-        let center = (card.middle(), top + (line as f64 + 0.5) * pitch);
-        let is_about = Some(entry.target) == asked;
-        let color = match entry.state {
-            CacheState::Retrying(_) | CacheState::Asking => Color::Broken,
-            CacheState::Blacklisted if entry.is_target_running => Color::Broken,
-            CacheState::Dialing | CacheState::Stale => Color::Warn,
-            CacheState::Settled | CacheState::Blacklisted | CacheState::GivenUp if is_about => {
-                Color::Ink
-            }
-            CacheState::Settled | CacheState::Blacklisted | CacheState::GivenUp => Color::Soft,
-        };
-        let font =
-            if color == Color::Soft { Font::small(color) } else { Font::small(color).bold() };
-        let font = if is_large { font.sized(1.25) } else { font };
-        let area = Area::around(center, room + 0.2 * em, 0.9 * pitch);
+    let max_lines = ((height / line_height + 0.05) as usize).max(1);
+
+    // The entry that is being looked up comes first.
+    let looked_up = pen.panel.lookup.as_ref().map(|lookup| lookup.target);
+    let mut entries: Vec<_> = column.cache.iter().collect();
+    entries.order_by_key(|entry| Some(entry.target) != looked_up);
+
+    for (index, entry) in entries.into_iter().take(max_lines).enumerate() {
+        let center = (card.middle(), top + (index as f64 + 0.5) * line_height);
+        let area = Area::around(center, max_width + 0.2 * em, 0.9 * line_height);
+        let color = entry_color(entry, Some(entry.target) == looked_up);
         if matches!(color, Color::Broken | Color::Warn) {
-            pen.rect(
-                ("entry-ground", key, entry.target.0),
-                Depth::Mark,
-                area,
-                0.3,
-                Paint::fill(color.tint()),
-            );
+            let name = ("entry-ground", card_id, entry.target.0);
+            pen.rect(name, Depth::Mark, area, 0.3, Paint::fill(color.tint()));
         }
+
+        let font = Font::small_label(color);
+        let font = if has_large_text { font.sized(1.25) } else { font };
         let wordings = words::cache_entry(entry, pen.lang);
-        let shortest = pen.clipped(&entry.target.to_string(), font, card.width);
-        let words = pen.fitting(&wordings, font, room).unwrap_or(&shortest);
-        pen.write(("entry", key, entry.target.0), words, center, font);
-        if line == 0 || color != Color::Soft {
+        let fallback = pen.clipped(&entry.target.to_string(), font, card.width);
+        let text = pen.fitting(&wordings, font, max_width).unwrap_or(&fallback);
+        pen.write(("entry", card_id, entry.target.0), text, center, font);
+
+        // Only the first entry and the highlighted ones can be clicked.
+        if index == 0 || color != Color::Soft {
             let label = format!("{}: {}", words::cache_name(column, pen.lang), wordings[0]);
             pen.control(Role::Button, Target::Cache(entry.owner, entry.target), label, area);
         }
     }
 }
 
-/// The ways of a lookup's question up to PD, and of the answer down again. They bulge away from
-/// each other.
+/// Draws a rule above a cache or, in a scene about lookups, a heading if there is room for it.
+/// Returns the y at which the entries begin.
+fn draw_cache_heading(pen: &mut Pen<'_>, card_id: u64, card: Span, max_width: f64) -> f64 {
+    let em = pen.em;
+    let band = pen.layout.caches;
+    let mut top = band.top + 0.25 * em;
+    if !is_about_lookups(pen) {
+        let name = ("cache-rule", card_id, 0);
+        let paint = Paint::line(Color::Line, Stroke::Thin);
+        pen.line(name, (card.left, band.top), (card.right(), band.top), paint);
+    } else if band.height > 5.0 * em {
+        let name = ("cache-name", card_id, 0);
+        let position = (card.middle(), top + 0.65 * em);
+        pen.write_fitting(name, &cache_heading(pen), position, Font::small(Color::Soft), max_width);
+        top += 1.35 * em;
+    }
+    top
+}
+
+/// Red for a failing entry and amber for a doubtful one. Others are gray, unless being looked up.
+fn entry_color(entry: &CacheEntry, is_looked_up: bool) -> Color {
+    match entry.state {
+        CacheState::Retrying(_) | CacheState::Asking => Color::Broken,
+        CacheState::Blacklisted if entry.is_target_running => Color::Broken,
+        CacheState::Dialing | CacheState::Stale => Color::Warn,
+        CacheState::Settled | CacheState::Blacklisted | CacheState::GivenUp => {
+            if is_looked_up {
+                Color::Ink
+            } else {
+                Color::Soft
+            }
+        }
+    }
+}
+
+/// The two quadratic curves of a lookup: the request up to PD, and the response back down. They
+/// bulge away from each other.
 pub(super) fn ways(pen: &Pen<'_>, lookup: &Lookup) -> [[Point; 3]; 2] {
-    let (from, to, lane) = (pen.x(lookup.column), pen.x(lookup.asked_at), pen.layout.lane);
-    let apart = pen.em.copysign(from - to);
-    let (low, high) = (lane.bottom(), lane.top);
-    let bulge = |x: f64, side: f64| {
-        (f64::midpoint(x, f64::midpoint(from, to)) + side * apart, lane.middle())
+    let store_x = pen.x(lookup.column);
+    let pd_x = pen.x(lookup.asked_at);
+    let lane = pen.layout.lane;
+
+    // One em, signed so that the request keeps to the store's side.
+    let unit = pen.em.copysign(store_x - pd_x);
+    let control_point = |start_x: f64, bulge: f64| {
+        (f64::midpoint(start_x, f64::midpoint(store_x, pd_x)) + bulge * unit, lane.middle())
     };
+    let gap = 0.3 * unit;
     [
-        [(from + 0.3 * apart, low), bulge(from, 1.3), (to + 0.3 * apart, high)],
-        [(to - 0.3 * apart, high), bulge(to, -1.3), (from - 0.3 * apart, low)],
+        [(store_x + gap, lane.bottom()), control_point(store_x, 1.3), (pd_x + gap, lane.top)],
+        [(pd_x - gap, lane.top), control_point(pd_x, -1.3), (store_x - gap, lane.bottom())],
     ]
 }
 
-/// The question and the answer of a lookup, beside their two arrows.
-fn exchange(pen: &mut Pen<'_>, lookup: &Lookup) {
-    let (em, content, lane) = (pen.em, pen.layout.content, pen.layout.lane);
-    let colors = [Color::Kv, if lookup.answer.is_ok() { Color::Whole } else { Color::Broken }];
-    let ways = ways(pen, lookup);
-    for (at, (way, color)) in ways.into_iter().zip(colors).enumerate() {
-        let paint = Paint::line(color, Stroke::Thick);
-        pen.add(("lookup", at as u64, 0), Depth::Line, Shape::Curve(way), paint);
-        // The arrow's head follows the curve's last direction.
-        let [_, (bulge_x, bulge_y), (x, y)] = way;
-        let angle = (bulge_y - y).atan2(bulge_x - x);
-        for (barb, turn) in [(1, 0.5), (2, -0.5)] {
-            let end = (x + 0.55 * em * (angle + turn).cos(), y + 0.55 * em * (angle + turn).sin());
-            pen.line(("lookup", at as u64, barb), (x, y), end, paint);
-        }
+/// Draws a lookup's request and response as two labeled arrows.
+fn draw_lookup(pen: &mut Pen<'_>, lookup: &Lookup) {
+    let response_color = if lookup.answer.is_ok() { Color::Whole } else { Color::Broken };
+    let colors = [Color::Kv, response_color];
+    let paths = ways(pen, lookup);
+    for (index, (path, color)) in paths.into_iter().zip(colors).enumerate() {
+        draw_arrow(pen, index as u64, path, color);
     }
 
-    // The question has the upper line and the answer the lower one. Each stands beside its own
-    // arrow, or beyond the other arrow if it fits better there.
-    let has_count = pen.picture.scene.subject == Subject::Lookups;
+    // A scene about lookups shows the number of failures elsewhere.
+    let with_count = !is_about_lookups(pen);
+    for (index, wordings) in words::lookup(lookup, with_count, pen.lang).iter().enumerate() {
+        let other_path = paths[1 - index];
+        draw_arrow_label(pen, index as u64, wordings, paths[index], other_path, colors[index]);
+    }
+}
+
+/// Draws a curved arrow, whose head follows the direction in which the curve ends.
+fn draw_arrow(pen: &mut Pen<'_>, id: u64, path: [Point; 3], color: Color) {
+    let paint = Paint::line(color, Stroke::Thick);
+    pen.add(("lookup", id, 0), Depth::Line, Shape::Curve(path), paint);
+
+    let [_, (control_x, control_y), (tip_x, tip_y)] = path;
+    let backwards = (control_y - tip_y).atan2(control_x - tip_x);
+    let barb_length = 0.55 * pen.em;
+    for (barb, radians) in [(1, 0.5), (2, -0.5)] {
+        let angle = backwards + radians;
+        let end = (tip_x + barb_length * angle.cos(), tip_y + barb_length * angle.sin());
+        pen.line(("lookup", id, barb), (tip_x, tip_y), end, paint);
+    }
+}
+
+/// Draws the longest of `wordings` that fits beside the lookup's two arrows, preferably on the side
+/// of its own arrow `path`. Draws nothing if none fits.
+fn draw_arrow_label(
+    pen: &mut Pen<'_>,
+    id: u64,
+    wordings: &[String],
+    path: [Point; 3],
+    other_path: [Point; 3],
+    color: Color,
+) {
+    let Pen { em, layout, .. } = *pen;
+
+    // The label is level with a point near its arrow's tip, and so near the other arrow's tail.
+    let (near_tip_x, y) = along(path, 0.72);
+    let (other_tail_x, _) = along(other_path, 0.28);
+    let (middle_x, _) = along(path, 0.5);
+    let (other_middle_x, _) = along(other_path, 0.5);
+    let arrow_xs = [near_tip_x, other_tail_x, middle_x, other_middle_x];
+    let left = arrow_xs.into_iter().fold(f64::MAX, f64::min) - 0.6 * em;
+    let right = arrow_xs.into_iter().fold(f64::MIN, f64::max) + 0.6 * em;
+
+    let mut places = [(left, left - layout.content.left), (right, layout.content.right() - right)];
+    if middle_x > other_middle_x {
+        places.reverse();
+    }
     let sizes: &[f64] =
-        if lane.height > 4.0 * em { &[1.25, 1.0, Grid::SMALL] } else { &[Grid::SMALL] };
-    for (at, wordings) in words::lookup(lookup, !has_count, pen.lang).iter().enumerate() {
-        // At this progress of its way, an arrow is at the height of its own line.
-        let (own, other) = (along(ways[at], 0.72), along(ways[1 - at], 0.28));
-        let (near, far) = (along(ways[at], 0.5).0, along(ways[1 - at], 0.5).0);
-        let xs = [own.0, other.0, near, far];
-        let left = xs.into_iter().fold(f64::MAX, f64::min) - 0.6 * em;
-        let right = xs.into_iter().fold(f64::MIN, f64::max) + 0.6 * em;
-        let mut places = [(left, left - content.left), (right, content.right() - right)];
-        if near > far {
-            places.reverse();
-        }
-        let fitting = wordings.iter().find_map(|words| {
-            let mut choices = places.iter().flat_map(|it| sizes.iter().map(move |size| (it, size)));
-            choices.find_map(|(&(x, room), size)| {
-                let font = Font::normal(colors[at]).sized(*size).bold();
+        if layout.lane.height > 4.0 * em { &[1.25, 1.0, Grid::SMALL] } else { &[Grid::SMALL] };
+    for text in wordings {
+        for (x, max_width) in places {
+            for size in sizes {
+                let font = Font::normal(color).sized(*size).bold();
                 let font = if x == left { font.at_end() } else { font.at_start() };
-                (pen.width(words, font) <= room).then_some((words, x, font))
-            })
-        });
-        if let Some((words, x, font)) = fitting {
-            pen.write(("lookup-words", at as u64, 0), words, (x, own.1), font);
+                if pen.width(text, font) <= max_width {
+                    pen.write(("lookup-words", id, 0), text, (x, y), font);
+                    return;
+                }
+            }
         }
     }
 }
 
-/// The number of failures, in the gutter. A contrast has its own large value.
-fn failures(pen: &mut Pen<'_>, lookup: &Lookup) {
-    let (em, layout, count) = (pen.em, pen.layout, lookup.failures);
+/// Draws the number of failed lookups as a large figure in the gutter, if there is room.
+fn draw_failure_count(pen: &mut Pen<'_>, lookup: &Lookup) {
+    let Pen { em, layout, .. } = *pen;
+    let count = lookup.failures;
     if layout.gutter.width == 0.0 || count == 0 || layout.caches.height < 2.5 * em {
         return;
     }
-    let (left, top, room) = (layout.gutter.left, layout.caches.top, layout.gutter.width - 0.3 * em);
+    let left = layout.gutter.left;
+    let top = layout.caches.top;
+    let max_width = layout.gutter.width - 0.3 * em;
+
+    // The figure grows with the available height, as far as the gutter's width allows.
+    let figure = count.to_string();
     let font = Font::normal(Color::Broken).bold().at_start();
-    let ems = (0.3 * layout.caches.height / em).clamp(1.3, 3.0);
-    let ems = ems.min(room / pen.width(&count.to_string(), font));
-    pen.write(
-        ("failures", 0, 0),
-        &count.to_string(),
-        (left, top + 0.5 * ems * em),
-        font.sized(ems),
-    );
-    let (label, at) = (text!(pen.lang, "measure-lookups", count), (left, top + (ems + 0.6) * em));
-    pen.write_fitting(("failures", 0, 1), &[label], at, Font::small(Color::Soft).at_start(), room);
+    let size_by_height = (0.3 * layout.caches.height / em).clamp(1.3, 3.0);
+    let size = size_by_height.min(max_width / pen.width(&figure, font));
+    pen.write(("failures", 0, 0), &figure, (left, top + 0.5 * size * em), font.sized(size));
+
+    let label = text!(pen.lang, "measure-lookups", count);
+    let label_font = Font::small(Color::Soft).at_start();
+    let below = (left, top + (size + 0.6) * em);
+    pen.write_fitting(("failures", 0, 1), &[label], below, label_font, max_width);
 }
 
-/// The line in the asking store's log, below the stores, with the number of its repeats.
-fn log_line(pen: &mut Pen<'_>, lookup: &Lookup) {
+/// Draws the line that the lookup leaves in the store's log, in a box below the cards.
+fn draw_log_line(pen: &mut Pen<'_>, lookup: &Lookup) {
     let Some(LookupLine { level, message, count }) = lookup.log else { return };
-    let (em, layout) = (pen.em, pen.layout);
+    let Pen { em, layout, .. } = *pen;
     let span =
         Span { left: layout.gutter.right(), width: layout.content.width - layout.gutter.width };
     let height = (0.8 * layout.log.height).max(1.3 * em);
     let band = Band { top: layout.log.bottom() - height, height };
     let color = if level == Level::Error { Color::Broken } else { Color::Warn };
-    let ground = Paint::tinted(color, Stroke::Thin);
-    pen.rect(("log", 0, 0), Depth::Card, Area::new(span, band), 0.4, ground);
-    let (times, bold) = (format!("×{count}"), Font::small(color).bold().at_end());
-    pen.write(("log", 0, 1), &times, (span.right() - 0.5 * em, band.middle()), bold);
+    let background = Paint::tinted(color, Stroke::Thin);
+    pen.rect(("log", 0, 0), Depth::Card, Area::new(span, band), 0.4, background);
 
-    let (font, room) =
-        (Font::small(color).at_start(), span.width - pen.width(&times, bold) - 1.4 * em);
+    // The number of repeats goes on the right.
+    let repeats = format!("×{count}");
+    let repeats_font = Font::small(color).bold().at_end();
+    pen.write(("log", 0, 1), &repeats, (span.right() - 0.5 * em, band.middle()), repeats_font);
+
+    // The line gets the remaining width, with as much detail as fits.
+    let font = Font::small(color).at_start();
+    let max_width = span.width - pen.width(&repeats, repeats_font) - 1.4 * em;
     let level = level.name();
     let wordings = [
         format!("[{level}] [\"{message}\"] [store_id={}]", lookup.target),
         format!("[{level}] [\"{message}\"]"),
-        pen.clipped(message, font, room),
+        pen.clipped(message, font, max_width),
     ];
-    let words = pen.fitting(&wordings, font, room).unwrap_or(&wordings[2]);
-    pen.write(("log", 0, 2), words, (span.left + 0.5 * em, band.middle()), font);
+    let text = pen.fitting(&wordings, font, max_width).unwrap_or(&wordings[2]);
+    pen.write(("log", 0, 2), text, (span.left + 0.5 * em, band.middle()), font);
 }

@@ -1,4 +1,5 @@
-//! The stripe above PD's bar: TiDB, where applications connect, and PD's own members.
+//! Draws the row of boxes above PD's bar: TiDB, where applications connect, and PD's own members.
+//! Lengths are multiples of `em`, the text size.
 
 use sim::sorted::Order;
 use text::text;
@@ -7,60 +8,75 @@ use view::picture::{Band, Components, Span};
 use view::state::cluster_view::{MemberRole, PdMember};
 
 use super::item::{Area, Color, Depth, Paint, Stroke};
-use super::pen::{Font, Pen};
+use super::pen::{BOX_ROUNDING, Font, Pen};
 
-/// From this height on, in ems, a box has a second line.
-const TWO_LINES: f64 = 2.3;
+/// The minimum height of a box with two lines of text, in ems.
+const TWO_LINE_HEIGHT: f64 = 2.3;
 
+/// Draws TiDB on the left, and then PD's members, with the leader next to TiDB.
 pub(super) fn draw(pen: &mut Pen<'_>) {
     let Some(components) = &pen.panel.components else { return };
-    let (em, content, stripe) = (pen.em, pen.layout.content, pen.layout.components);
-    let band = Band { top: stripe.top, height: stripe.height - 0.5 * em };
+    let Pen { em, layout, .. } = *pen;
+    let content = layout.content;
+    let band = Band { top: layout.components.top, height: layout.components.height - 0.5 * em };
 
-    // TiDB stands on the left. The members share the rest, with the leader next to TiDB.
     let tidb = Span { left: content.left, width: (0.33 * content.width).min(15.0 * em) };
-    let gap = (0.03 * content.width).min(0.8 * em);
-    let is_roomy = 44.0 * em <= content.width && TWO_LINES * em <= band.height;
-    let link = if is_roomy { 7.0 * em } else { 1.5 * gap };
-    let first = tidb.right() + link;
-    let count = components.members.len().max(3) as f64;
-    let width = ((content.right() - first - (count - 1.0) * gap) / count).min(10.0 * em);
     draw_tidb(pen, components, Area::new(tidb, band));
-    let mut members = Vec::from_iter(&components.members);
+
+    // A large panel leaves room to label the link between TiDB and PD.
+    let gap = (0.03 * content.width).min(0.8 * em);
+    let is_large = content.width >= 44.0 * em && band.height >= TWO_LINE_HEIGHT * em;
+    let link = Span { left: tidb.right(), width: if is_large { 7.0 * em } else { 1.5 * gap } };
+
+    // The members share the remaining width.
+    let slots = components.members.len().max(3) as f64;
+    let width = ((content.right() - link.right() - (slots - 1.0) * gap) / slots).min(10.0 * em);
+    let mut members: Vec<_> = components.members.iter().collect();
     members.order_by_key(|member| member.role != MemberRole::Leader);
-    for (at, member) in members.into_iter().enumerate() {
-        let span = Span { left: first + at as f64 * (width + gap), width };
+    for (index, member) in members.into_iter().enumerate() {
+        let span = Span { left: link.right() + index as f64 * (width + gap), width };
         draw_member(pen, member, Area::new(span, band));
     }
 
-    // TiDB asks the leader for a timestamp before each transaction.
-    let (color, stroke) = match pen.panel.has_timestamps {
-        true => (Color::Soft, Stroke::Thin),
-        false => (Color::Broken, Stroke::Dotted),
-    };
-    let y = band.middle();
-    pen.line(("timestamps", 0, 0), (tidb.right(), y), (first, y), Paint::line(color, stroke));
-    let key = if pen.panel.has_timestamps { "picture-timestamps" } else { "picture-no-timestamps" };
-    let at = (tidb.right() + link / 2.0, y - 0.6 * em);
-    pen.write_fitting(("timestamps", 0, 1), &[pen.lang.text(key)], at, Font::small(color), link);
+    draw_timestamp_link(pen, link, band.middle());
 }
 
+/// Draws the link over which TiDB asks PD's leader for a timestamp before each transaction.
+fn draw_timestamp_link(pen: &mut Pen<'_>, link: Span, y: f64) {
+    let (color, stroke, key) = if pen.panel.has_timestamps {
+        (Color::Soft, Stroke::Thin, "picture-timestamps")
+    } else {
+        (Color::Broken, Stroke::Dotted, "picture-no-timestamps")
+    };
+    pen.line(("timestamps", 0, 0), (link.left, y), (link.right(), y), Paint::line(color, stroke));
+
+    let above = (link.left + link.width / 2.0, y - 0.6 * pen.em);
+    let label = [pen.lang.text(key)];
+    pen.write_fitting(("timestamps", 0, 1), &label, above, Font::small(color), link.width);
+}
+
+/// Draws TiDB's box. It is red and shows the error if clients get one.
 fn draw_tidb(pen: &mut Pen<'_>, components: &Components, area: Area) {
-    let lang = pen.lang;
-    let Some(error) = components.error else {
-        let paint = Paint::line(Color::Line, Stroke::Thin).over(Color::Paper);
-        pen.rect(("tidb", 0, 0), Depth::Card, area, 0.65, paint);
-        let notes = [text!(lang, "picture-tidb-is"), text!(lang, "picture-tidb-is-short")];
-        return label(pen, ("tidb", 0), area, "TiDB", &notes, (Color::Ink, Color::Soft));
+    let (paint, notes, note_color) = match components.error {
+        None => (
+            Paint::line(Color::Line, Stroke::Thin).over(Color::Paper),
+            vec![text!(pen.lang, "picture-tidb-is"), text!(pen.lang, "picture-tidb-is-short")],
+            Color::Soft,
+        ),
+        Some(error) => {
+            let code = error.code();
+            let in_full = format!("{code}: {}", error.message());
+            let notes = vec![in_full, format!("ERROR {code}"), code.to_string()];
+            (Paint::tinted(Color::Broken, Stroke::Thin), notes, Color::Broken)
+        }
     };
-    pen.rect(("tidb", 0, 0), Depth::Card, area, 0.65, Paint::tinted(Color::Broken, Stroke::Thin));
-    let code = error.code();
-    let notes = [format!("{code}: {}", error.message()), format!("ERROR {code}"), code.to_string()];
-    label(pen, ("tidb", 0), area, "TiDB", &notes, (Color::Ink, Color::Broken));
+    pen.rect(("tidb", 0, 0), Depth::Card, area, BOX_ROUNDING, paint);
+    draw_label(pen, ("tidb", 0), area, "TiDB", &notes, (Color::Ink, note_color));
 }
 
+/// Draws the box of a PD member, with its name, role and zone.
 fn draw_member(pen: &mut Pen<'_>, member: &PdMember, area: Area) {
-    let (paint, colors) = match member.role {
+    let (paint, text_colors) = match member.role {
         MemberRole::Leader => {
             (Paint::line(Color::Ink, Stroke::Thick).over(Color::Sunk), (Color::Ink, Color::Ink))
         }
@@ -71,23 +87,25 @@ fn draw_member(pen: &mut Pen<'_>, member: &PdMember, area: Area) {
         MemberRole::Stopped => (Paint::fill(Color::Dark), (Color::OnDark, Color::OnDark)),
     };
     let id = member.id.0;
-    pen.rect(("pd-member", id, 0), Depth::Card, area, 0.65, paint);
+    pen.rect(("pd-member", id, 0), Depth::Card, area, BOX_ROUNDING, paint);
+
+    // Connect the leader to PD's bar, since the bar shows what the leader knows.
     if member.role == MemberRole::Leader {
-        // The bar shows what the leader knows.
-        let (x, bar) = (area.span.middle(), pen.layout.pd.top);
+        let x = area.span.middle();
         let paint = Paint::line(Color::Ink, Stroke::Thick);
-        pen.line(("pd-leads", 0, 0), (x, area.band.bottom()), (x, bar), paint);
+        pen.line(("pd-leads", 0, 0), (x, area.band.bottom()), (x, pen.layout.pd.top), paint);
     }
+
     let role = role(member.role, pen.lang).to_owned();
     let mut notes = vec![role.clone()];
     if !member.zone.is_empty() {
         notes.insert(0, format!("{role} · {}", member.zone));
     }
-    label(pen, ("pd-member", id), area, &member.id.name(), &notes, colors);
+    draw_label(pen, ("pd-member", id), area, &member.id.name(), &notes, text_colors);
 }
 
-/// Writes a name into a box, with the first note that fits below it or, in a low box, beside it.
-fn label(
+/// Draws a box's name with the first of `notes` that fits: below it or, in a short box, beside it.
+fn draw_label(
     pen: &mut Pen<'_>,
     (part, id): (&'static str, u64),
     area: Area,
@@ -95,16 +113,22 @@ fn label(
     notes: &[String],
     (name_color, note_color): (Color, Color),
 ) {
-    let (em, (x, y), room) = (pen.em, area.center(), 0.9 * area.span.width);
-    let (bold, small) = (Font::small(name_color).bold(), Font::small(note_color));
-    if area.band.height < TWO_LINES * em {
-        let lines = notes.iter().map(|note| format!("{name} {note}")).chain([name.to_owned()]);
-        pen.write_fitting((part, id, 1), &Vec::from_iter(lines), (x, y), bold, room);
-    } else if pen.write_fitting((part, id, 2), notes, (x, y + 0.55 * em), small, room) {
-        pen.write((part, id, 1), name, (x, y - 0.52 * em), bold);
-    } else {
-        pen.write((part, id, 1), name, (x, y), bold);
+    let em = pen.em;
+    let (x, y) = area.center();
+    let max_width = 0.9 * area.span.width;
+    let name_font = Font::small(name_color).bold();
+    if area.band.height < TWO_LINE_HEIGHT * em {
+        let mut wordings: Vec<_> = notes.iter().map(|note| format!("{name} {note}")).collect();
+        wordings.push(name.to_owned());
+        pen.write_fitting((part, id, 1), &wordings, (x, y), name_font, max_width);
+        return;
     }
+
+    let note_font = Font::small(note_color);
+    let has_note =
+        pen.write_fitting((part, id, 2), notes, (x, y + 0.55 * em), note_font, max_width);
+    let name_y = if has_note { y - 0.52 * em } else { y };
+    pen.write((part, id, 1), name, (x, name_y), name_font);
 }
 
 fn role(role: MemberRole, lang: Lang) -> &'static str {
@@ -116,7 +140,7 @@ fn role(role: MemberRole, lang: Lang) -> &'static str {
     })
 }
 
-/// The stripe in words, for screen readers.
+/// Describes TiDB and each PD member, for screen readers.
 pub(super) fn in_full(components: &Components, lang: Lang) -> Vec<String> {
     let member = |member: &PdMember| format!("{}: {}", member.id.name(), role(member.role, lang));
     let tidb = components.error.map_or("TiDB".to_owned(), |error| format!("TiDB: {error}"));

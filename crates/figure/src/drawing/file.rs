@@ -1,4 +1,4 @@
-//! A drawing or a frame as an SVG file that stands alone, for Markdown, slides and animations.
+//! Writes a drawing as a self-contained SVG file, for Markdown, slides and animations.
 
 use view::export::plain;
 use view::picture::{Detail, Focus, Side, Size, compose};
@@ -11,14 +11,14 @@ use super::pen::wrap;
 use super::svg::{element, px};
 use super::{Drawing, PICTURE_CSS, TOKENS_CSS};
 
-/// The whole of one cluster as a file, with its time and leading finding.
+/// An SVG file of a whole cluster, headed by its time and its most important finding.
 pub fn export(view: &ClusterView, title: &str, lang: Lang) -> String {
     let rows = view.matrix.rows.len().min(20) as u32;
     let size = Size::new(1040, 300 + 26 * rows);
     svg_file(title, &state(view, lang), &whole(view, size, lang))
 }
 
-/// The same on a slide.
+/// Like [`export`], but laid out as a slide.
 pub fn export_slide(view: &ClusterView, title: &str, lang: Lang) -> String {
     slide_file(title, &state(view, lang), &[], &whole(view, SLIDE_SCENE, lang))
 }
@@ -30,35 +30,32 @@ fn whole(view: &ClusterView, size: Size, lang: Lang) -> Drawing {
     Drawing::of(&compose(&[side], &scene, &focus, size), lang)
 }
 
+/// The simulated time and the cluster's most important finding.
 fn state(view: &ClusterView, lang: Lang) -> String {
     format!("{} · {}", Elapsed(view.at), view::guide::Verdict::of(view).finding(lang))
 }
 
-/// A drawing under a headline and a sentence, either of which may be empty. The file refers to
-/// nothing outside itself, and follows the reader's light or dark theme.
+/// An SVG file of a drawing under a headline and a sentence, either of which may be empty. The file
+/// refers to nothing outside itself, and follows the reader's light or dark theme.
 pub fn svg_file(headline: &str, sentence: &str, drawing: &Drawing) -> String {
-    let has_words = !headline.is_empty() || !sentence.is_empty();
-    let margin = if has_words { 1.4 * drawing.em } else { 0.3 * drawing.em };
+    let has_heading = !headline.is_empty() || !sentence.is_empty();
+    let margin = if has_heading { 1.4 * drawing.em } else { 0.3 * drawing.em };
     let corner = (margin, 0.6 * margin);
-    let (lines, end) = heading(headline, sentence, drawing.em, drawing.width, corner);
-    let top = end + 0.4 * margin;
-    let size = (drawing.width + 2.0 * margin, top + drawing.height + margin);
+    let (lines, heading_bottom) = heading(headline, sentence, drawing.em, drawing.width, corner);
+
+    let drawing_top = heading_bottom + 0.4 * margin;
+    let transform = format!("translate({} {})", px(margin), px(drawing_top));
+    let size = (drawing.width + 2.0 * margin, drawing_top + drawing.height + margin);
+
     let [light, dark] = styles();
     let style = format!("{light}\n@media (prefers-color-scheme: dark) {{{dark}}}");
-    document(
-        headline,
-        size,
-        style,
-        lines,
-        drawing,
-        format!("translate({} {})", px(margin), px(top)),
-    )
+    document(headline, size, style, lines, drawing, transform)
 }
 
 /// The width and height of a slide.
 pub const SLIDE: (u32, u32) = (1280, 720);
 
-/// The room of a slide's scene. Its smallest text is 2.5% of the slide's height.
+/// The size available to a slide's scene. Its smallest text is 2.5% of the slide's height.
 pub const SLIDE_SCENE: Size = Size { width: 1200, height: 530, font: 18 };
 
 /// The height of a line of commands on a slide.
@@ -67,28 +64,35 @@ const COMMAND_LINE: u32 = 28;
 /// The space between the scene and the commands.
 const COMMAND_GAP: u32 = 14;
 
-/// The room of a slide's scene above so many lines of commands.
+/// The size left for a slide's scene above this many lines of commands.
 pub fn slide_scene(commands: usize) -> Size {
     let below = if commands == 0 { 0 } else { COMMAND_GAP + COMMAND_LINE * commands as u32 };
     Size { height: SLIDE_SCENE.height - below, ..SLIDE_SCENE }
 }
 
-/// A drawing on a light slide of 16:9, above lines of commands. It begins in the same place on
-/// every slide, so that slides can follow each other as frames.
+/// An SVG file of a light 16:9 slide: a heading, the drawing, and lines of commands below it. The
+/// drawing's top is the same on every slide, so that slides can serve as frames of an animation.
 pub fn slide_file(
     headline: &str,
     sentence: &str,
     commands: &[String],
     drawing: &Drawing,
 ) -> String {
-    let (width, height) = (f64::from(SLIDE.0), f64::from(SLIDE.1));
-    let (room, margin) = (f64::from(SLIDE_SCENE.width), 40.0);
+    let (slide_width, slide_height) = SLIDE;
+    let width = f64::from(slide_width);
+    let height = f64::from(slide_height);
+    let margin = 40.0;
+    let scene_width = f64::from(SLIDE_SCENE.width);
     let scene_top = height - f64::from(SLIDE_SCENE.height) - 24.0;
 
-    // The words shrink until they fit above the scene.
-    let words = |em: f64| heading(headline, sentence, em, room, (margin, 20.0));
-    let em = [24.0, 22.0, 20.0, 17.0].into_iter().find(|em| words(*em).1 <= scene_top - 6.0);
-    let (mut lines, _) = words(em.unwrap_or(14.0));
+    // Use the largest font in which the heading fits above the scene.
+    let heading_in = |em: f64| heading(headline, sentence, em, scene_width, (margin, 20.0));
+    let fits = |em: &f64| {
+        let (_, bottom) = heading_in(*em);
+        bottom <= scene_top - 6.0
+    };
+    let em = [24.0, 22.0, 20.0, 17.0].into_iter().find(fits).unwrap_or(14.0);
+    let (mut lines, _) = heading_in(em);
 
     let scene_height = f64::from(slide_scene(commands.len()).height);
     for (number, command) in (1..).zip(commands) {
@@ -99,29 +103,31 @@ pub fn slide_file(
         });
     }
 
-    // A scene with many stores is larger than its room.
-    let zoom = (room / drawing.width).min(scene_height / drawing.height).min(1.0);
+    // A scene with many stores is too large, and has to be scaled down.
+    let zoom = (scene_width / drawing.width).min(scene_height / drawing.height).min(1.0);
     let left = px((width - zoom * drawing.width) / 2.0);
-    let place =
+    let transform =
         format!("translate({left} {}) scale(0.{:03})", px(scene_top), (zoom * 999.0) as u32);
     let [light, _] = styles();
-    document(headline, (width, height), light, lines, drawing, place)
+    document(headline, (width, height), light, lines, drawing, transform)
 }
 
-/// The lines of a headline and a sentence from a corner on, and where they end.
+/// Wraps a headline and a sentence into `<text>` lines, starting at the given top left corner.
+/// Returns the lines and the y of their lower edge.
 fn heading(
     headline: &str,
     sentence: &str,
     em: f64,
-    room: f64,
+    max_width: f64,
     (left, mut top): (f64, f64),
 ) -> (Vec<Html>, f64) {
     let mut lines = Vec::new();
-    for (words, ems, color, weight) in
+    for (text, ems, color, weight) in
         [(headline, 1.6, "f-ink", Some("700")), (sentence, 1.05, "f-soft", None)]
     {
         let size = ems * em;
-        for line in wrap(&plain(&words.replace('`', "")), 0.97 * room / size, weight.is_some()) {
+        for line in wrap(&plain(&text.replace('`', "")), 0.97 * max_width / size, weight.is_some())
+        {
             top += 1.35 * size;
             lines.push(html! {
                 <text class={color} x={px(left)} y={px(top - 0.3 * size)} font-size={px(size)}
@@ -132,16 +138,17 @@ fn heading(
     (lines, top)
 }
 
-/// The file with these lines, and the drawing moved to its `place`.
+/// Assembles the SVG file from its text `lines` and the drawing, which `transform` positions.
 fn document(
     headline: &str,
     (width, height): (f64, f64),
     style: String,
     lines: Vec<Html>,
     drawing: &Drawing,
-    place: String,
+    transform: String,
 ) -> String {
-    let (headline, width, height) = (plain(headline), px(width), px(height));
+    let headline = plain(headline);
+    let [width, height] = [width, height].map(px);
     let file = html! {
         <svg xmlns="http://www.w3.org/2000/svg" class="picture" role="img" width={width.clone()}
             height={height.clone()} viewBox={format!("0 0 {width} {height}")}>
@@ -150,7 +157,7 @@ fn document(
             <style>{ style }</style>
             <rect class="f-paper" width="100%" height="100%" />
             { for lines }
-            <g transform={place} font-size={px(drawing.em)}>
+            <g transform={transform} font-size={px(drawing.em)}>
                 { for drawing.items.iter().map(element) }
             </g>
         </svg>
@@ -160,24 +167,27 @@ fn document(
     out
 }
 
-/// The picture's rules for the light and the dark theme, with the tokens filled in: programs for
-/// slides know no CSS variables.
+/// The picture's CSS for the light and the dark theme. The variables of `tokens.css` are replaced
+/// by their values, because presentation programs do not support CSS variables.
 fn styles() -> [String; 2] {
+    // The rules after this comment only apply in web pages.
     let rules = PICTURE_CSS.split("/* In pages").next().unwrap_or_default();
     let rules: String = rules.lines().filter(|line| line.starts_with('.')).collect();
     let [mut light, mut dark] = [rules.clone(), rules];
+
     let tokens =
         TOKENS_CSS.lines().filter_map(|line| line.trim().strip_suffix(';')?.split_once(": "));
     for (name, value) in tokens {
         let pair = value.strip_prefix("light-dark(").and_then(|pair| pair.strip_suffix(')'));
-        let values = pair.and_then(|pair| pair.split_once(", ")).unwrap_or((value, value));
-        light = light.replace(&format!("var({name})"), values.0);
-        dark = dark.replace(&format!("var({name})"), values.1);
+        let (light_value, dark_value) =
+            pair.and_then(|pair| pair.split_once(", ")).unwrap_or((value, value));
+        light = light.replace(&format!("var({name})"), light_value);
+        dark = dark.replace(&format!("var({name})"), dark_value);
     }
     [light, dark]
 }
 
-/// Writes elements as XML. Yew's own renderer is asynchronous, and a running page exports at once.
+/// Writes elements as XML. Yew's own renderer is asynchronous, but an export has to be immediate.
 fn write_xml(node: &Html, out: &mut String) {
     let escaped = |text: &str| {
         text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")

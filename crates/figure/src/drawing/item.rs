@@ -1,11 +1,12 @@
-//! The few kinds of shapes that every drawing is made of.
+//! The shapes, colors and clickable areas that every drawing is made of.
 
 use view::picture::{Band, Mark, Span, Target};
 use view::scene::Grade;
 
-/// A point, from the left and from the top.
+/// A point as (x, y), with y growing downwards.
 pub(super) type Point = (f64, f64);
 
+/// A rectangle: a horizontal `span` and a vertical `band`.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Area {
     pub span: Span,
@@ -35,18 +36,19 @@ impl Area {
     }
 }
 
+/// One shape of a drawing, with its paint and its identity.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Item {
-    /// The same thing has the same key in every scene, so that it can move from one to the next.
+    /// An item keeps its key from scene to scene, so that it can be animated between them.
     pub(super) key: Key,
     pub shape: Shape,
     pub(super) paint: Paint,
     pub(super) depth: Depth,
     /// From 0 for invisible to 1.
     pub opacity: f64,
-    /// The movement by which it leaves.
+    /// How the item disappears when the next drawing lacks it.
     pub(super) exit: Exit,
-    /// Whether it only remains from the drawing before, during a movement.
+    /// Whether the item is left over from the previous drawing, during a movement.
     pub(super) is_leaving: bool,
 }
 
@@ -59,17 +61,18 @@ pub(super) struct Key {
 }
 
 impl Key {
-    /// A number that other keys are unlikely to have.
+    /// A hash of the key, which other keys are unlikely to share.
     pub(super) fn number(self) -> u32 {
-        let parts =
-            self.part.bytes().map(u64::from).chain([self.side as u64, self.ids.0, self.ids.1]);
-        let mixed = parts
-            .fold(0, |sum: u64, it| (sum.rotate_left(5) ^ it).wrapping_mul(0x9E37_79B9_7F4A_7C15));
+        let (first_id, second_id) = self.ids;
+        let parts = self.part.bytes().map(u64::from).chain([self.side as u64, first_id, second_id]);
+        let mixed = parts.fold(0, |hash: u64, part| {
+            (hash.rotate_left(5) ^ part).wrapping_mul(0x9E37_79B9_7F4A_7C15)
+        });
         (mixed >> 32) as u32
     }
 }
 
-/// The order of painting.
+/// The order of painting, from back to front.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Depth {
     Panel,
@@ -85,13 +88,13 @@ pub(super) enum Depth {
 pub(super) enum Exit {
     #[default]
     Fade,
-    /// The oldest block of a log makes room for a new one.
+    /// Slides down: the oldest block of a log makes room for a new one.
     Sink,
-    /// A write that is lost.
+    /// Falls away: a write is lost.
     Fall,
-    /// An entry of PD's list.
+    /// Is struck out: an entry leaves PD's list.
     StrikeOut,
-    /// A replica breaks if a dead one takes its place.
+    /// Shatters if a dead replica takes its place, and fades otherwise.
     Break,
 }
 
@@ -133,15 +136,16 @@ pub struct Text {
 }
 
 impl Text {
-    /// The room that the text takes, by an estimate of common fonts.
+    /// The area that the text covers, estimated for common fonts.
     pub fn area(&self) -> Area {
         let width = super::pen::width_in_ems(&self.words, self.is_bold) * self.size;
+        let (x, y) = self.at;
         let left = match self.anchor {
-            Anchor::Start => self.at.0,
-            Anchor::Middle => self.at.0 - width / 2.0,
-            Anchor::End => self.at.0 - width,
+            Anchor::Start => x,
+            Anchor::Middle => x - width / 2.0,
+            Anchor::End => x - width,
         };
-        Area::around((left + width / 2.0, self.at.1), width, 0.8 * self.size)
+        Area::around((left + width / 2.0, y), width, 0.8 * self.size)
     }
 }
 
@@ -177,6 +181,7 @@ pub enum Color {
 }
 
 impl Color {
+    /// The color's name in CSS classes.
     pub(super) fn name(self) -> &'static str {
         match self {
             Color::Paper => "paper",
@@ -251,7 +256,7 @@ impl Paint {
         Paint { fill: None, stroke: Some((color, stroke)) }
     }
 
-    /// An outline around the colour's own tint.
+    /// An outline, filled with the pale tint of the same color.
     pub(super) fn tinted(color: Color, stroke: Stroke) -> Paint {
         Paint::line(color, stroke).over(color.tint())
     }
@@ -266,12 +271,13 @@ impl Item {
         self.paint.fill.into_iter().chain(self.paint.stroke.map(|(color, _)| color))
     }
 
-    /// The place of its panel in the picture.
+    /// The index of the item's panel in the picture.
     pub fn side(&self) -> usize {
         self.key.side
     }
 }
 
+/// An area of the drawing that can be clicked or focused.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Control {
     /// The cluster that a click acts on.

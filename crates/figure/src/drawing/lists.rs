@@ -1,5 +1,6 @@
-//! PD's two lists above each other: the members of a Region, and the stores that PD knows. A member
-//! whose store is not in the second list leaves a gap.
+//! Draws two of PD's lists in its bar, one above the other: the members of a Region, and the stores
+//! that PD knows. Each member forms a *pair* with its store's record, so a missing record shows.
+//! Lengths are multiples of `em`, the text size.
 
 use sim::store::{Engine, StoreStatus};
 use text::text;
@@ -11,65 +12,88 @@ use super::marks::engine_color;
 use super::pd::spread;
 use super::pen::{Font, Pen};
 
-/// Draws the names of the lists and their entries into the `room` of PD's bar.
-pub(super) fn draw(pen: &mut Pen<'_>, opened: &Opened, room: Span) {
-    let (em, bar) = (pen.em, pen.layout.pd);
-    let rows = [0.26, 0.74].map(|share| bar.top + share * bar.height);
-    let names = Span { left: room.left, width: (0.22 * room.width).clamp(4.0 * em, 6.2 * em) };
-    draw_names(pen, opened, names, rows);
+/// Draws the names of the two lists and their entries into `available`, a part of PD's bar.
+pub(super) fn draw(pen: &mut Pen<'_>, detail: &Opened, available: Span) {
+    let em = pen.em;
+    let bar = pen.layout.pd;
+    let row_ys = [0.26, 0.74].map(|share| bar.top + share * bar.height);
+    let names_width = (0.22 * available.width).clamp(4.0 * em, 6.2 * em);
+    let names = Span { left: available.left, width: names_width };
+    draw_names(pen, detail, names, row_ys);
 
-    // The voters of a lost zone would only repeat the gap of its learner.
+    // Leave out the voters of a lost zone: they would only repeat what its learner shows.
     let is_shown = |listed: &&Listed| {
-        let is_quiet =
+        let is_lost_voter =
             pen.panel.columns[listed.column].is_lost_zone && listed.engine == Engine::TiKv;
-        !is_quiet && matches!(listed.listing, Listing::Right | Listing::Stale)
+        !is_lost_voter && matches!(listed.listing, Listing::Right | Listing::Stale)
     };
-    let shown = Vec::from_iter(opened.list.iter().filter(is_shown));
+    let members: Vec<_> = detail.list.iter().filter(is_shown).collect();
 
-    // Each pair is as wide as its words need, as long as all pairs fit.
-    let room = Span { left: names.right(), width: room.width - names.width };
-    let is_roomy = bar.height > 5.0 * em && room.width > 5.5 * em * shown.len() as f64;
-    let font = if is_roomy { Font::normal(Color::Ink) } else { Font::small(Color::Ink) }.bold();
-    let width = |words: &str| pen.width(words, font) + 0.7 * em;
-    let ids = Vec::from_iter(shown.iter().map(|listed| width(&listed.store.to_string())));
-    let mut spare = room.width - ids.iter().sum::<f64>() - 0.4 * em * (1 + shown.len()) as f64;
-    let (mut records, mut wanted) = (Vec::new(), Vec::new());
-    for (listed, id) in shown.iter().zip(ids) {
-        let [long, short] = record(listed, pen);
-        let words = if width(&long) - id <= spare { long } else { short };
-        let own = width(&words).max(id).max(if is_roomy { 4.0 * em } else { 0.0 });
-        spare -= own - id;
-        wanted.push((pen.x(listed.column), own));
-        records.push(words);
-    }
+    let entries = Span { left: names.right(), width: available.width - names.width };
+    let is_large = bar.height > 5.0 * em && entries.width > 5.5 * em * members.len() as f64;
+    let font = if is_large { Font::normal(Color::Ink) } else { Font::small(Color::Ink) }.bold();
+    let min_width = if is_large { 4.0 * em } else { 0.0 };
+    let (records, spans) = lay_out_pairs(pen, &members, entries, font, min_width);
+
     let height = (0.3 * bar.height).max(1.3 * em);
-    for ((listed, words), span) in
-        shown.into_iter().zip(records).zip(spread(&wanted, room, 0.4 * em))
-    {
-        let areas = rows.map(|y| Area::around((span.middle(), y), span.width, height));
-        draw_pair(pen, listed, &words, areas, font);
+    for ((listed, record), span) in members.into_iter().zip(records).zip(spans) {
+        let areas = row_ys.map(|y| Area::around((span.middle(), y), span.width, height));
+        draw_pair(pen, listed, &record, areas, font);
     }
 }
 
-fn draw_names(pen: &mut Pen<'_>, opened: &Opened, room: Span, rows: [f64; 2]) {
-    let (lang, font) = (pen.lang, Font::small(Color::Soft).at_start());
-    let members = text!(lang, "picture-list-members", region = opened.row.regions[0]);
+/// Returns the text of each member's store record, and the span of each pair. From left to right,
+/// records get their long wording while there is width to spare.
+fn lay_out_pairs(
+    pen: &Pen<'_>,
+    members: &[&Listed],
+    available: Span,
+    font: Font,
+    min_width: f64,
+) -> (Vec<String>, Vec<Span>) {
+    let gap = 0.4 * pen.em;
+    let box_width = |text: &str| pen.width(text, font) + 0.7 * pen.em;
+    let id_widths: Vec<_> =
+        members.iter().map(|listed| box_width(&listed.store.to_string())).collect();
+    let mut spare =
+        available.width - id_widths.iter().sum::<f64>() - gap * (1 + members.len()) as f64;
+
+    let mut records = Vec::new();
+    let mut preferred = Vec::new();
+    for (listed, id_width) in members.iter().zip(id_widths) {
+        let [long, short] = record_wordings(listed, pen);
+        let record = if box_width(&long) - id_width <= spare { long } else { short };
+        let width = box_width(&record).max(id_width).max(min_width);
+        spare -= width - id_width;
+        preferred.push((pen.x(listed.column), width));
+        records.push(record);
+    }
+    (records, spread(&preferred, available, gap))
+}
+
+/// Draws each list's name, centered on its row: the long name if it fits when wrapped.
+fn draw_names(pen: &mut Pen<'_>, detail: &Opened, available: Span, row_ys: [f64; 2]) {
+    let lang = pen.lang;
+    let font = Font::small(Color::Soft).at_start();
+    let members = text!(lang, "picture-list-members", region = detail.row.regions[0]);
     let names = [
         [members, text!(lang, "picture-list-members-short")],
         [text!(lang, "picture-list-stores"), text!(lang, "picture-list-stores-short")],
     ];
-    let most = if pen.layout.pd.height > 5.0 * pen.em { 2 } else { 1 };
-    for (row, ([long, short], y)) in names.into_iter().zip(rows).enumerate() {
-        let lines = pen.wrapped(&long, font, room.width, most).unwrap_or(vec![short]);
-        for (at, line) in lines.iter().enumerate() {
-            let y = y + (at as f64 - (lines.len() - 1) as f64 / 2.0) * 1.05 * pen.em;
-            pen.write(("list-name", row as u64, at as u64), line, (room.left, y), font);
+
+    let max_lines = if pen.layout.pd.height > 5.0 * pen.em { 2 } else { 1 };
+    for (row, ([long, short], row_y)) in names.into_iter().zip(row_ys).enumerate() {
+        let lines = pen.wrapped(&long, font, available.width, max_lines).unwrap_or(vec![short]);
+        for (index, line) in lines.iter().enumerate() {
+            let lines_from_middle = index as f64 - (lines.len() - 1) as f64 / 2.0;
+            let y = row_y + lines_from_middle * 1.05 * pen.em;
+            pen.write(("list-name", row as u64, index as u64), line, (available.left, y), font);
         }
     }
 }
 
-/// The long and the short words of a member's entry in the list of stores.
-fn record(listed: &Listed, pen: &Pen<'_>) -> [String; 2] {
+/// The long and the short text for the record of a member's store.
+fn record_wordings(listed: &Listed, pen: &Pen<'_>) -> [String; 2] {
     match listed.standing {
         Standing::Known(StoreStatus::Up) => [listed.store.to_string(), listed.store.to_string()],
         Standing::Known(status) => [status.name().to_owned(), "!".to_owned()],
@@ -77,7 +101,7 @@ fn record(listed: &Listed, pen: &Pen<'_>) -> [String; 2] {
     }
 }
 
-/// A member above the record of its store, and the lines that join them and lead to the store.
+/// Draws a member's box above the box of its store's record, and joins them to the store's card.
 fn draw_pair(
     pen: &mut Pen<'_>,
     listed: &Listed,
@@ -85,38 +109,43 @@ fn draw_pair(
     [upper, lower]: [Area; 2],
     font: Font,
 ) {
-    let (store, engine, x) = (listed.store.0, engine_color(listed.engine), upper.span.middle());
-    let plain = (Paint::fill(engine.tint()), engine);
-    let thin = Paint::line(Color::Dim, Stroke::Thin);
-    let above = match listed.listing {
+    // A style is a box's paint and its text color. A missing replica or record is red and dashed.
+    let color = engine_color(listed.engine);
+    let normal_style = (Paint::fill(color.tint()), color);
+    let thin_line = Paint::line(Color::Dim, Stroke::Thin);
+    let member_style = match listed.listing {
         Listing::Stale => (Paint::tinted(Color::Broken, Stroke::Dashed), Color::Broken),
-        _ => plain,
+        _ => normal_style,
     };
-    let (below, joint) = match listed.standing {
-        Standing::Known(StoreStatus::Up) => (plain, thin),
-        Standing::Known(_) => ((thin, Color::Soft), thin),
+    let (record_style, connector) = match listed.standing {
+        Standing::Known(StoreStatus::Up) => (normal_style, thin_line),
+        Standing::Known(_) => ((thin_line, Color::Soft), thin_line),
         Standing::Unknown => (
             (Paint::line(Color::Broken, Stroke::Dashed), Color::Broken),
             Paint::line(Color::Broken, Stroke::Dotted),
         ),
     };
+
+    let store = listed.store.0;
     let id = store.to_string();
-    for (part, area, words, (paint, color)) in
-        [("listed", upper, &*id, above), ("record", lower, record, below)]
-    {
+    let boxes = [("listed", upper, &*id, member_style), ("record", lower, record, record_style)];
+    for (part, area, text, (paint, color)) in boxes {
         let font = Font::normal(color).sized(font.ems).bold();
         pen.rect((part, store, 0), Depth::Mark, area, 0.4, paint).exit = Exit::StrikeOut;
-        pen.write((part, store, 1), words, area.center(), font).exit = Exit::StrikeOut;
-    }
-    pen.line(("list-joint", store, 0), (x, upper.band.bottom()), (x, lower.band.top), joint);
-    if pen.panel.columns[listed.column].is_running && listed.standing != Standing::Unknown {
-        let card = (pen.x(listed.column), pen.layout.body.top);
-        pen.line(("list-joint", store, 1), (x, lower.band.bottom()), card, thin);
+        pen.write((part, store, 1), text, area.center(), font).exit = Exit::StrikeOut;
     }
 
-    // The health check encloses the pair in which it has found the gap.
+    let x = upper.span.middle();
+    pen.line(("list-joint", store, 0), (x, upper.band.bottom()), (x, lower.band.top), connector);
+    if pen.panel.columns[listed.column].is_running && listed.standing != Standing::Unknown {
+        let card_top = (pen.x(listed.column), pen.layout.body.top);
+        pen.line(("list-joint", store, 1), (x, lower.band.bottom()), card_top, thin_line);
+    }
+
+    // Frame the pair in which PD's health check has found the record missing.
     if pen.panel.pd == Some(PdActivity::ChangeHeld(Some(listed.store))) {
-        let (both, margin) = (upper.band.through(lower.band), 0.5 * pen.em);
+        let both = upper.band.through(lower.band);
+        let margin = 0.5 * pen.em;
         let area =
             Area::around((x, both.middle()), upper.span.width + margin, both.height + margin);
         pen.rect(("check", 0, 0), Depth::Line, area, 0.6, Paint::line(Color::Warn, Stroke::Thick));

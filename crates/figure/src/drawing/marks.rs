@@ -1,5 +1,5 @@
-//! The symbols of replicas. A circle votes and a diamond does not; a ring leads; a dashed outline
-//! stands for a replica that is not there.
+//! Draws the symbol of a replica. A voter is a circle and a learner a diamond, a leader has a ring,
+//! and a dashed outline stands for a replica that is not there.
 
 use sim::store::Engine;
 use view::picture::{Mark, Member};
@@ -31,59 +31,68 @@ pub(super) fn color(pen: &Pen<'_>, member: &Member) -> Color {
     }
 }
 
-/// Draws a member of the row that `region` stands for. A leader's ring has the radius `outer`.
+/// Draws a replica's symbol, and over it the ring or badge of its state. `outer_radius` is that of
+/// a leader's ring. `region` is only part of the items' keys.
 pub(super) fn draw(
     pen: &mut Pen<'_>,
     region: u64,
     member: &Member,
-    at: Point,
-    outer: f64,
+    center: Point,
+    outer_radius: f64,
     opacity: f64,
 ) {
     let color = color(pen, member);
-    // Small symbols would be mostly outline.
-    let stroke = if outer > 0.9 * pen.em { Stroke::Thick } else { Stroke::Thin };
+    // With a thick stroke, small symbols would be mostly outline.
+    let stroke = if outer_radius > 0.9 * pen.em { Stroke::Thick } else { Stroke::Thin };
     let (glyph, radius) = if member.is_learner {
-        (Glyph::Diamond, 0.96 * outer)
+        (Glyph::Diamond, 0.96 * outer_radius)
     } else {
-        (Glyph::Circle, 0.74 * outer)
+        (Glyph::Circle, 0.74 * outer_radius)
     };
-    let card = if pen.panel.columns[member.column].is_running { Color::Paper } else { Color::Dark };
-    let (paint, radius) = match member.mark {
-        Mark::Leader | Mark::StrandedLeader | Mark::ForceLeader => {
-            (Paint::fill(color), 0.95 * radius)
-        }
-        Mark::Learner => (Paint::fill(color), radius),
-        Mark::Follower | Mark::Leaderless | Mark::Joint | Mark::Down => {
-            (Paint::tinted(color, stroke), radius)
-        }
-        Mark::Pending => (Paint::line(color, stroke).over(card), radius),
-        Mark::Stopped => (Paint::line(color, Stroke::Thin).over(card), radius),
-        Mark::Dead => (Paint::line(color, Stroke::Dashed).over(card), radius),
-        Mark::Stray => (Paint::fill(color), 0.35 * radius),
-    };
+    let (paint, scale) = symbol_style(pen, member, color, stroke);
+    let radius = scale * radius;
+
     let store = member.store.0;
-    let body = pen.glyph(("replica", region, store), glyph, at, radius, paint);
+    let body = pen.glyph(("replica", region, store), glyph, center, radius, paint);
     body.opacity = if member.mark == Mark::Stopped { 0.6 } else { opacity };
     if !member.mark.is_silent() {
         body.exit = Exit::Break;
     }
 
-    // The ring's key has no store, so that it travels to the next leader.
+    // The ring's key has no store, so that the ring is animated from one leader to the next.
     let ring = ("ring", region, 0);
     let (name, glyph, radius, paint) = match member.mark {
-        Mark::Leader => (ring, Glyph::Circle, outer, Paint::line(color, stroke)),
-        Mark::StrandedLeader => (ring, Glyph::Circle, outer, Paint::line(color, Stroke::Dashed)),
-        Mark::ForceLeader => (ring, Glyph::Square, 0.92 * outer, Paint::line(color, stroke)),
+        Mark::Leader => (ring, Glyph::Circle, outer_radius, Paint::line(color, stroke)),
+        Mark::StrandedLeader => {
+            (ring, Glyph::Circle, outer_radius, Paint::line(color, Stroke::Dashed))
+        }
+        Mark::ForceLeader => (ring, Glyph::Square, 0.92 * outer_radius, Paint::line(color, stroke)),
         Mark::Joint => (("joint", region, store), Glyph::HalfCircle, radius, Paint::fill(color)),
         Mark::Down => {
-            (("down", region, store), Glyph::Slash, 0.75 * outer, Paint::line(color, stroke))
+            (("down", region, store), Glyph::Slash, 0.75 * outer_radius, Paint::line(color, stroke))
         }
-        // In a group, a small dot says that the store leads some of the Regions.
+        // In a row of several Regions, a small dot says that the store leads some of them.
         Mark::Follower if member.leads > 0 => {
             (("leads", region, store), Glyph::Circle, 0.45 * radius, Paint::fill(color))
         }
         _ => return,
     };
-    pen.glyph(name, glyph, at, radius, paint).opacity = opacity;
+    pen.glyph(name, glyph, center, radius, paint).opacity = opacity;
+}
+
+/// The paint of a replica's symbol, and the factor by which its state shrinks the symbol.
+fn symbol_style(pen: &Pen<'_>, member: &Member, color: Color, stroke: Stroke) -> (Paint, f64) {
+    let is_running = pen.panel.columns[member.column].is_running;
+    let card_color = if is_running { Color::Paper } else { Color::Dark };
+    match member.mark {
+        Mark::Leader | Mark::StrandedLeader | Mark::ForceLeader => (Paint::fill(color), 0.95),
+        Mark::Learner => (Paint::fill(color), 1.0),
+        Mark::Follower | Mark::Leaderless | Mark::Joint | Mark::Down => {
+            (Paint::tinted(color, stroke), 1.0)
+        }
+        Mark::Pending => (Paint::line(color, stroke).over(card_color), 1.0),
+        Mark::Stopped => (Paint::line(color, Stroke::Thin).over(card_color), 1.0),
+        Mark::Dead => (Paint::line(color, Stroke::Dashed).over(card_color), 1.0),
+        Mark::Stray => (Paint::fill(color), 0.35),
+    }
 }

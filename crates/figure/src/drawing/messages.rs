@@ -1,4 +1,7 @@
-//! Messages on their way: a write is a block, a vote is a word, and the others are dots.
+//! Draws messages in flight: a write is a block, a vote is a labeled pill, and others are dots.
+//!
+//! The view supplies each message as a `Dot` with a route between columns (store cards) and a
+//! progress from 0 to 1. Lengths are multiples of `em`, the text size.
 
 use sim::traffic::Content;
 use view::Lang;
@@ -11,13 +14,16 @@ use super::opened::{self, Body};
 use super::pen::{Font, Pen, straight, width_in_ems};
 use super::{application, caches, rows, words};
 
-/// The number of straight pieces by which a flight follows its curve.
+/// The number of straight segments that approximate a flight's curve.
 const PIECES: u32 = 12;
 
-/// A message as it is drawn, and its way.
+/// The most messages with a text label at one time. More cannot be read.
+const MAX_LABELS: u32 = 4;
+
+/// A message's shapes, and the curve along which they fly.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Message {
-    /// The place of its panel, and its [`Dot::id`] there.
+    /// The index of the message's panel, and its [`Dot::id`] there.
     pub side: usize,
     pub id: u64,
     /// Its shapes, around the origin.
@@ -28,30 +34,38 @@ pub struct Message {
 }
 
 impl Message {
-    /// Its shapes at the place where it is.
+    /// The message's shapes, moved to its current position.
     pub fn placed(&self) -> Vec<Item> {
-        let at = along(self.curve, self.progress);
-        let placed = |item: &Item| Item { shape: item.shape.clone().moved(at), ..item.clone() };
-        self.shapes.iter().map(placed).collect()
+        let position = along(self.curve, self.progress);
+        let place =
+            |item: &Item| Item { shape: item.shape.clone().moved(position), ..item.clone() };
+        self.shapes.iter().map(place).collect()
     }
 
-    /// Its places at equal times on its way from where it is to a later progress.
+    /// The message's positions at equal time steps, from its current progress to `end`.
     pub fn poses_to(&self, end: f64) -> Vec<Pose> {
         let step = (end - self.progress) / f64::from(PIECES);
-        let place = |at| along(self.curve, self.progress + step * f64::from(at));
-        (0..=PIECES).map(|at| Pose { offset: place(at), opacity: 1.0 }).collect()
+        let position = |index| along(self.curve, self.progress + step * f64::from(index));
+        (0..=PIECES).map(|index| Pose { offset: position(index), opacity: 1.0 }).collect()
     }
 
-    /// Whether the two are the same, or one flight at two of its moments.
+    /// Whether the two are the same flight at the same pace, though perhaps at different moments.
     pub fn is_like(&self, other: &Message) -> bool {
-        let end = |it: &Message| it.leg.map_or((it.progress, 0), |leg| (leg.to, leg.changes));
-        (self.id, self.curve, end(self), self.leg.is_some())
-            == (other.id, other.curve, end(other), other.leg.is_some())
+        let is_same_leg = match (self.leg, other.leg) {
+            (Some(leg), Some(other_leg)) => {
+                leg.to == other_leg.to && leg.changes == other_leg.changes
+            }
+            (None, None) => self.progress == other.progress,
+            (Some(_), None) | (None, Some(_)) => false,
+        };
+        self.id == other.id
+            && self.curve == other.curve
+            && is_same_leg
             && self.shapes == other.shapes
     }
 }
 
-/// The geometry of a panel that messages need.
+/// The geometry of a panel, from which the paths of its messages are computed.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Ways {
     side: usize,
@@ -60,9 +74,9 @@ pub(super) struct Ways {
     layout: Layout,
     body: Body,
     app: Option<Area>,
-    /// The height of each row.
+    /// The y of each Region's row.
     rows: Vec<f64>,
-    /// The column whose lookup is spelled out, with the ways of its question and of the answer.
+    /// The column whose address lookup is drawn, with the curves of its request and response.
     asking: Option<(usize, [[Point; 3]; 2])>,
     has_indexes: bool,
 }
@@ -79,79 +93,117 @@ impl Ways {
             body,
             app: application::area(pen, body),
             rows: rows.map(|band| band.middle()).collect(),
-            asking: pen.panel.lookup.as_ref().map(|it| (it.column, caches::ways(pen, it))),
+            asking: pen
+                .panel
+                .lookup
+                .as_ref()
+                .map(|lookup| (lookup.column, caches::ways(pen, lookup))),
             has_indexes: pen.picture.scene.layers.has(Layer::Raft),
         }
     }
 
-    /// The curve of a route; `None` if the panel does not have it.
+    /// The quadratic curve of a route; `None` if the panel does not show both of its ends.
     fn curve(&self, route: Route) -> Option<[Point; 3]> {
         let Ways { layout, body, em, .. } = self;
-        let x = |column: usize| layout.cards.get(column).map(|card| card.middle());
-        let lookup = |column| self.asking.filter(|(at, _)| *at == column).map(|(_, ways)| ways);
-        Some(match route {
-            Route::FromApp(leader) => {
-                application::way(self.app?, layout, *body, x(leader).and(Some(leader))?)
+        let column_x = |column: usize| layout.cards.get(column).map(|card| card.middle());
+        let has_column = |column: usize| column < layout.cards.len();
+        match (route, self.asking) {
+            (Route::FromApp(leader), _) => {
+                let app = self.app?;
+                has_column(leader).then(|| application::way(app, layout, *body, leader))
             }
-            Route::Arc(from, to) => {
-                opened::way(layout, *body, *em, from, x(from.max(to)).and(Some(to))?)
+            (Route::Arc(from, to), _) => {
+                has_column(from.max(to)).then(|| opened::way(layout, *body, *em, from, to))
             }
-            Route::Row(from, to, row) => {
+            (Route::Row(from, to, row), _) => {
                 let y = *self.rows.get(row)?;
-                straight((x(from)?, y), (x(to)?, y))
+                Some(straight((column_x(from)?, y), (column_x(to)?, y)))
             }
-            Route::ToPd(column) if lookup(column).is_some() => lookup(column)?[0],
-            Route::FromPd(column) if lookup(column).is_some() => lookup(column)?[1],
-            Route::ToPd(column) => {
-                straight((x(column)?, layout.body.top), (x(column)?, layout.lane.top))
+
+            // A lookup that is drawn as arrows has its messages follow them.
+            (Route::ToPd(column), Some((asker, [request, _]))) if column == asker => Some(request),
+            (Route::FromPd(column), Some((asker, [_, response]))) if column == asker => {
+                Some(response)
             }
-            Route::FromPd(column) => {
-                straight((x(column)?, layout.lane.top), (x(column)?, layout.body.top))
+            (Route::ToPd(column), _) => {
+                let x = column_x(column)?;
+                Some(straight((x, layout.body.top), (x, layout.lane.top)))
             }
-        })
+            (Route::FromPd(column), _) => {
+                let x = column_x(column)?;
+                Some(straight((x, layout.lane.top), (x, layout.body.top)))
+            }
+        }
     }
 }
 
-/// Adds the messages of one panel.
-pub(super) fn draw(messages: &mut Vec<Message>, ways: &Ways, dots: &[Dot], lang: Lang) {
-    let (em, side, at) = (ways.em, ways.side, (0.0, 0.0));
-    // More words than this at once cannot be read.
-    let mut words_left = 4;
+/// Appends the messages of one panel, except those whose route the panel does not show.
+pub(super) fn draw(messages: &mut Vec<Message>, paths: &Ways, dots: &[Dot], lang: Lang) {
+    let (corner_x, corner_y) = paths.corner;
+    let mut labels_left = MAX_LABELS;
     for dot in dots {
-        let Some(curve) = ways.curve(dot.route) else { continue };
-        let mut shapes = Vec::new();
-        let mut add = |shape: Shape, paint: Paint| {
-            let key = Key { side, part: "message", ids: (dot.id, shapes.len() as u64) };
-            let (depth, exit) = (Depth::Label, Exit::Fade);
-            shapes.push(Item { key, shape, paint, depth, opacity: 1.0, exit, is_leaving: false });
-        };
-        let is_close = matches!(dot.route, Route::Arc(..) | Route::FromApp(_));
-        let color = if matches!(dot.content, Content::NoAddress | Content::Rejected) {
-            Color::Broken
-        } else if dot.is_slow {
-            Color::Warn
+        let Some(curve) = paths.curve(dot.route) else { continue };
+
+        let is_close_view = matches!(dot.route, Route::Arc(..) | Route::FromApp(_));
+        let label = if labels_left > 0 {
+            words::message(dot.content, paths.has_indexes && is_close_view, lang)
         } else {
-            Color::Kv
+            None
         };
-        let ground =
-            if dot.is_slow { Paint::tinted(color, Stroke::Thick) } else { Paint::fill(color) };
-        let label = words::message(dot.content, ways.has_indexes && is_close, lang);
-        if let (Some(label), 1..) = (label, words_left) {
-            if !dot.is_waiting() {
-                words_left -= 1;
-            }
-            let font = Font::small(if dot.is_slow { color } else { Color::Paper }).bold();
-            let width = (width_in_ems(&label, true) * font.ems + 0.9) * em;
-            add(Shape::Box(Area::around(at, width, 1.3 * em), 0.65 * em), ground);
-            add(font.text(&label, at, em), Paint::fill(font.color));
-        } else if let Content::Entries(_) = dot.content {
-            let width = if is_close { 1.4 * em } else { 0.75 * em };
-            add(Shape::Box(Area::around(at, width, 0.55 * width), 0.14 * width), ground);
-        } else {
-            add(Shape::Glyph(Glyph::Circle, at, 0.24 * em), Paint::fill(color));
+        // A message that waits to start is invisible, so its label does not count.
+        if label.is_some() && !dot.is_waiting() {
+            labels_left -= 1;
         }
-        let curve = curve.map(|(x, y)| (x + ways.corner.0, y + ways.corner.1));
+
+        let shapes = message_shapes(paths, dot, label, is_close_view);
+        let curve = curve.map(|(x, y)| (x + corner_x, y + corner_y));
         let Dot { id, leg, progress, .. } = *dot;
-        messages.push(Message { side, id, shapes, leg, curve, progress });
+        messages.push(Message { side: paths.side, id, shapes, leg, curve, progress });
     }
+}
+
+/// A message's shapes around the origin: a pill with its label, a block for log entries, or a dot.
+fn message_shapes(
+    paths: &Ways,
+    dot: &Dot,
+    label: Option<String>,
+    is_close_view: bool,
+) -> Vec<Item> {
+    let mut shapes = Vec::new();
+    let mut add = |shape: Shape, paint: Paint| {
+        shapes.push(Item {
+            key: Key { side: paths.side, part: "message", ids: (dot.id, shapes.len() as u64) },
+            shape,
+            paint,
+            depth: Depth::Label,
+            opacity: 1.0,
+            exit: Exit::Fade,
+            is_leaving: false,
+        });
+    };
+
+    let color = if matches!(dot.content, Content::NoAddress | Content::Rejected) {
+        Color::Broken
+    } else if dot.is_slow {
+        Color::Warn
+    } else {
+        Color::Kv
+    };
+    let background =
+        if dot.is_slow { Paint::tinted(color, Stroke::Thick) } else { Paint::fill(color) };
+
+    let em = paths.em;
+    let origin = (0.0, 0.0);
+    if let Some(label) = label {
+        let font = Font::small(if dot.is_slow { color } else { Color::Paper }).bold();
+        let width = (width_in_ems(&label, true) * font.ems + 0.9) * em;
+        add(Shape::Box(Area::around(origin, width, 1.3 * em), 0.65 * em), background);
+        add(font.text(&label, origin, em), Paint::fill(font.color));
+    } else if let Content::Entries(_) = dot.content {
+        let width = if is_close_view { 1.4 * em } else { 0.75 * em };
+        add(Shape::Box(Area::around(origin, width, 0.55 * width), 0.14 * width), background);
+    } else {
+        add(Shape::Glyph(Glyph::Circle, origin, 0.24 * em), Paint::fill(color));
+    }
+    shapes
 }

@@ -4,6 +4,11 @@
 //! 2. A [`Movement`] pairs the shapes of two drawings by those keys, and makes the frames between.
 //! 3. [`SceneView`] writes a drawing as SVG into a page, and [`svg_file`] as a file.
 //!
+//! A picture has one *panel* for each cluster shown; two or more side by side are a *contrast*. In
+//! a panel, PD's *bar* is at the top, each store is a *card* below it, and the *gutter* on the left
+//! holds labels. Each module here draws one such part with a `Pen` (`pen.rs`), so start there.
+//! Lengths are multiples of `em`, the size of ordinary text.
+//!
 //! A drawing has no event handlers. Its controls name their [`Target`](view::picture::Target) in
 //! `data-target`, and the page around them listens.
 
@@ -54,14 +59,14 @@ pub struct Drawing {
     /// The picture in a sentence, for screen readers.
     pub summary: String,
     pub items: Vec<Item>,
-    /// The frames of a movement share them.
+    /// The clickable areas. The frames of a movement share them.
     pub controls: Rc<Vec<Control>>,
-    /// The ways that messages take in each panel.
+    /// For each panel, the paths along which messages fly.
     ways: Vec<messages::Ways>,
 }
 
 impl Drawing {
-    /// A picture without its messages, which move on a clock of their own.
+    /// Draws a picture, except for its messages, which are animated separately.
     pub fn of(picture: &Picture, lang: Lang) -> Drawing {
         let mut drawing = Drawing {
             width: picture.grid.width,
@@ -70,8 +75,8 @@ impl Drawing {
             summary: words::summary(picture, lang),
             ..Drawing::default()
         };
-        for side in 0..picture.panels.len() {
-            let mut pen = Pen::new(&mut drawing, picture, side, lang);
+        for panel_index in 0..picture.panels.len() {
+            let mut pen = Pen::new(&mut drawing, picture, panel_index, lang);
             margins::draw(&mut pen);
             components::draw(&mut pen);
             pd::draw(&mut pen);
@@ -80,14 +85,14 @@ impl Drawing {
             application::draw(&mut pen);
             rows::draw(&mut pen);
             caches::draw(&mut pen);
-            let ways = messages::Ways::of(&pen);
-            drawing.ways.push(ways);
+            let paths = messages::Ways::of(&pen);
+            drawing.ways.push(paths);
         }
         drawing.items.order_by_key(|item| item.depth);
         drawing
     }
 
-    /// A picture that stands still, with the messages that are under way at its moment.
+    /// Draws a static picture, including the messages that are in flight at its moment.
     pub fn still(picture: &Picture, lang: Lang) -> Drawing {
         let mut drawing = Drawing::of(picture, lang);
         let dots: Vec<&[Dot]> = picture.panels.iter().map(|panel| &panel.messages[..]).collect();
@@ -96,11 +101,11 @@ impl Drawing {
         drawing
     }
 
-    /// Draws some messages, given by panel.
+    /// Draws messages in flight. `dots` has one slice of them for each panel.
     pub fn messages(&self, dots: &[&[Dot]], lang: Lang) -> Vec<Message> {
         let mut messages = Vec::new();
-        for (ways, dots) in self.ways.iter().zip(dots) {
-            messages::draw(&mut messages, ways, dots, lang);
+        for (paths, dots) in self.ways.iter().zip(dots) {
+            messages::draw(&mut messages, paths, dots, lang);
         }
         messages
     }

@@ -1,5 +1,7 @@
-//! The frames between two drawings. A frame depends on nothing but the two and the progress, so a
-//! page and a program that writes an animation get the same ones.
+//! A *movement*: the animation from one drawing to the next.
+//!
+//! A frame depends only on the two drawings and the progress (0 to 1), so the page and an exported
+//! animation get the same frames. Items are matched by their keys.
 
 use sim::sorted::{Order, SortedMap};
 use view::picture::{Band, Span};
@@ -10,114 +12,128 @@ use super::pen::straight;
 
 pub const MOVEMENT_MS: f64 = 450.0;
 
-/// The number of poses in a track. A browser goes from one to the next in a straight line.
+/// The number of poses (keyframes) in a track. The browser interpolates linearly between them.
 const POSES: usize = 7;
 
-/// A browser gives each track a layer of its own, and many layers cost it more than frames do.
+/// A browser gives each track its own layer, and many layers cost more than redrawing each frame.
 const MOST_TRACKS: usize = 96;
 
-/// The way from one drawing to the next. Items with the same key move and blend, new ones fade in,
-/// and the others leave in their own way.
+/// The animation from one drawing to the next. Items with the same key move and blend, new ones
+/// fade in, and the others play their exit animation.
 pub struct Movement {
     /// In the order in which they are painted.
     pairs: Vec<Pair>,
     after: Drawing,
 }
 
+/// What happens to one item during a movement.
 enum Pair {
     Stays(Item),
+    /// The item before and after.
     Changes(Box<Item>, Item),
     Comes(Item),
     Leaves(Item),
 }
 
-/// The way of an item that only shifts and fades.
+/// The keyframes of an item that only shifts and fades.
 #[derive(Debug, PartialEq)]
 pub struct Track {
-    /// Its place among the items of the first frame.
+    /// The item's index in the first frame.
     pub item: usize,
     /// At equal times, from the movement's start to its end.
     pub poses: Vec<Pose>,
 }
 
+/// One keyframe of an item.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Pose {
-    /// From the place at which the shape is drawn.
+    /// The offset from where the shape is drawn.
     pub offset: Point,
     pub opacity: f64,
 }
 
 impl Movement {
-    /// `before` may itself be a frame of a movement.
+    /// Matches the items of two drawings by key. `before` may itself be a frame of a movement.
     pub fn between(before: &Drawing, after: &Drawing) -> Movement {
-        let staying = before.items.iter().filter(|item| !item.is_leaving);
-        let mut old: SortedMap<Key, (&Item, bool)> =
-            staying.map(|it| (it.key, (it, false))).collect();
-        let mut pairs = Vec::new();
+        // Each old item, and whether a new item continues it.
+        let remaining = before.items.iter().filter(|item| !item.is_leaving);
+        let mut old_items: SortedMap<Key, (&Item, bool)> =
+            remaining.map(|item| (item.key, (item, false))).collect();
+        let old_panel_count = before.ways.len();
+
+        let mut transitions = Vec::new();
         for item in &after.items {
-            // When one panel becomes a contrast, the new sides grow out of the first.
-            let is_new_side = item.key.side >= before.ways.len();
-            let key = if is_new_side { Key { side: 0, ..item.key } } else { item.key };
-            let Some((was, is_used)) = old.get_mut(&key) else {
-                pairs.push(Pair::Comes(item.clone()));
+            // The items of an added panel grow out of their counterparts in the first panel.
+            let is_in_new_panel = item.key.side >= old_panel_count;
+            let key = if is_in_new_panel { Key { side: 0, ..item.key } } else { item.key };
+            let Some((old, is_continued)) = old_items.get_mut(&key) else {
+                transitions.push(Pair::Comes(item.clone()));
                 continue;
             };
-            *is_used |= !is_new_side;
-            pairs.push(if *was == item {
+            *is_continued |= !is_in_new_panel;
+            transitions.push(if *old == item {
                 Pair::Stays(item.clone())
             } else {
-                Pair::Changes(Box::new(Item::clone(was)), item.clone())
+                Pair::Changes(Box::new(Item::clone(old)), item.clone())
             });
         }
-        let left = old.into_values().filter(|(_, is_used)| !is_used);
-        pairs.extend(left.map(|(item, _)| Pair::Leaves(item.clone())));
-        pairs.order_by_key(|pair| match pair {
-            Pair::Stays(it) | Pair::Changes(_, it) | Pair::Comes(it) | Pair::Leaves(it) => it.depth,
+
+        let leaving = old_items.into_values().filter(|(_, is_continued)| !is_continued);
+        transitions.extend(leaving.map(|(item, _)| Pair::Leaves(item.clone())));
+        transitions.order_by_key(|transition| match transition {
+            Pair::Stays(item) | Pair::Changes(_, item) | Pair::Comes(item) | Pair::Leaves(item) => {
+                item.depth
+            }
         });
-        Movement { pairs, after: after.clone() }
+        Movement { pairs: transitions, after: after.clone() }
     }
 
-    /// The frame at `progress`, from 0 to 1. It has the controls of the end.
+    /// The frame at `progress`, from 0 to 1. Every frame has the controls of the final drawing.
     pub fn frame(&self, progress: f64) -> Drawing {
         if progress >= 1.0 {
             return self.after.clone();
         }
         let mut items = Vec::with_capacity(self.pairs.len() + 16);
-        for pair in &self.pairs {
-            pair.draw(&mut items, progress.max(0.0), self.after.em);
+        for transition in &self.pairs {
+            transition.draw(&mut items, progress.max(0.0), self.after.em);
         }
-        let Drawing { summary, controls, ways, .. } = &self.after;
-        let (summary, controls, ways) = (summary.clone(), controls.clone(), ways.clone());
-        Drawing { items, summary, controls, ways, ..self.after }
+        Drawing {
+            items,
+            summary: self.after.summary.clone(),
+            controls: self.after.controls.clone(),
+            ways: self.after.ways.clone(),
+            ..self.after
+        }
     }
 
-    /// The same frames as tracks of the first frame's items, which a browser can play by itself.
-    /// `None` if a shape changes its form, or if too many take part.
+    /// The movement as keyframes for the first frame's items, which a browser can play by itself.
+    /// Returns `None` if a shape does more than shift and fade, or if too many items move.
     pub fn tracks(&self) -> Option<Vec<Track>> {
-        let (mut tracks, mut before) = (Vec::new(), 0);
-        for pair in &self.pairs {
-            if let Pair::Stays(_) = pair {
-                before += 1;
+        let mut tracks = Vec::new();
+        let mut items_before = 0;
+        for transition in &self.pairs {
+            if let Pair::Stays(_) = transition {
+                items_before += 1;
                 continue;
             }
-            // A pair has the same number of items in every frame.
+
+            // Draw all poses into one list. A transition has equally many items in each pose.
             let mut items = Vec::new();
-            for at in 0..POSES {
-                pair.draw(&mut items, at as f64 / (POSES - 1) as f64, self.after.em);
+            for pose in 0..POSES {
+                transition.draw(&mut items, pose as f64 / (POSES - 1) as f64, self.after.em);
             }
-            let count = items.len() / POSES;
-            for (nth, first) in items[..count].iter().enumerate() {
-                let pose = |item: &Item| {
-                    Some(Pose {
-                        offset: item.shape.offset_from(&first.shape)?,
-                        opacity: item.opacity,
-                    })
-                };
-                let poses = items[nth..].iter().step_by(count).map(pose).collect::<Option<_>>()?;
-                tracks.push(Track { item: before + nth, poses });
+            let items_per_pose = items.len() / POSES;
+
+            for (index, first) in items[..items_per_pose].iter().enumerate() {
+                let mut poses = Vec::new();
+                for item in items[index..].iter().step_by(items_per_pose) {
+                    let offset = item.shape.offset_from(&first.shape)?;
+                    poses.push(Pose { offset, opacity: item.opacity });
+                }
+                tracks.push(Track { item: items_before + index, poses });
             }
-            before += count;
-            if MOST_TRACKS < tracks.len() {
+            items_before += items_per_pose;
+            if tracks.len() > MOST_TRACKS {
                 return None;
             }
         }
@@ -126,11 +142,12 @@ impl Movement {
 }
 
 impl Pair {
+    /// Appends the items that show this transition at `progress`.
     fn draw(&self, items: &mut Vec<Item>, progress: f64, em: f64) {
         let eased = 1.0 - (1.0 - progress).powi(3);
         match self {
             Pair::Stays(item) => items.push(item.clone()),
-            Pair::Changes(was, is) => change(items, was, is, eased, progress),
+            Pair::Changes(old, new) => change(items, old, new, eased, progress),
             Pair::Comes(item) => {
                 items.push(Item { opacity: item.opacity * progress, ..item.clone() });
             }
@@ -140,10 +157,10 @@ impl Pair {
 }
 
 impl Drawing {
-    /// Whether anything moves or blends on the way to another drawing. A counter or a timer that
-    /// has advanced needs no movement.
+    /// Whether the change to `after` needs an animation. A counter or a timer that has merely
+    /// advanced does not.
     pub fn moves_to(&self, after: &Drawing) -> bool {
-        let is_still = |(a, b): (&Item, &Item)| {
+        let is_unmoved = |(a, b): (&Item, &Item)| {
             let has_same_shape = match (&a.shape, &b.shape) {
                 (Shape::Text(a), Shape::Text(b)) => a.at == b.at && is_recount(a, b),
                 (Shape::Glyph(Glyph::Timer(_), a, _), Shape::Glyph(Glyph::Timer(_), b, _)) => {
@@ -153,94 +170,107 @@ impl Drawing {
             };
             (a.key, a.paint, a.opacity) == (b.key, b.paint, b.opacity) && has_same_shape
         };
-        self.items.len() != after.items.len() || !self.items.iter().zip(&after.items).all(is_still)
+        self.items.len() != after.items.len()
+            || !self.items.iter().zip(&after.items).all(is_unmoved)
     }
 }
 
-/// Whether two texts are the same but for their numbers.
+/// Whether two texts are the same except for their digits.
 fn is_recount(a: &Text, b: &Text) -> bool {
-    let letters = |c: &char| !c.is_ascii_digit();
-    a.words.chars().filter(letters).eq(b.words.chars().filter(letters))
+    let is_not_digit = |c: &char| !c.is_ascii_digit();
+    a.words.chars().filter(is_not_digit).eq(b.words.chars().filter(is_not_digit))
 }
 
-/// Adds an item on its way from `was` to `is`.
-fn change(items: &mut Vec<Item>, was: &Item, is: &Item, eased: f64, progress: f64) {
-    let shape = is.shape.coming_from(&was.shape, eased);
-    let is_alike = was.paint == is.paint
-        && match (&was.shape, &is.shape) {
-            (Shape::Text(a), Shape::Text(b)) => is_recount(a, b),
-            (Shape::Glyph(a, ..), Shape::Glyph(b, ..)) => {
-                std::mem::discriminant(a) == std::mem::discriminant(b)
-            }
-            _ => true,
-        };
-    if is_alike {
-        items.push(Item { shape, opacity: mix(was.opacity, is.opacity, eased), ..is.clone() });
+/// Appends an item that changes from `old` to `new`. Motion follows `eased`, the eased `progress`.
+fn change(items: &mut Vec<Item>, old: &Item, new: &Item, eased: f64, progress: f64) {
+    let shape = new.shape.coming_from(&old.shape, eased);
+    if looks_alike(old, new) {
+        items.push(Item { shape, opacity: mix(old.opacity, new.opacity, eased), ..new.clone() });
         return;
     }
-    let old_shape = was.shape.coming_from(&is.shape, 1.0 - eased);
-    let old = Item { shape: old_shape, is_leaving: true, ..was.clone() };
-    let is_dead = is.paint.stroke.is_some_and(|(_, stroke)| stroke == Stroke::Dashed);
-    let (old_opacity, opacity) = if was.exit == Exit::Break && is_dead {
-        shatter(items, &old, progress);
+
+    // Otherwise both items move together, while one fades into the other.
+    let old_shape = old.shape.coming_from(&new.shape, 1.0 - eased);
+    let leaving = Item { shape: old_shape, is_leaving: true, ..old.clone() };
+    let becomes_dead = new.paint.stroke.is_some_and(|(_, stroke)| stroke == Stroke::Dashed);
+    let (old_opacity, new_opacity) = if old.exit == Exit::Break && becomes_dead {
+        shatter(items, &leaving, progress);
         (0.0, progress)
-    } else if matches!(is.shape, Shape::Text(_)) {
-        // Two texts over each other cannot be read, so one goes before the other comes.
+    } else if matches!(new.shape, Shape::Text(_)) {
+        // Overlapping texts cannot be read, so one fades out before the other fades in.
         ((1.0 - 2.0 * progress).max(0.0), (2.0 * progress - 1.0).max(0.0))
-    } else if is.paint.fill.is_some() && is.opacity == 1.0 {
-        // The old colour stays until it is covered, or the ground would show through both.
+    } else if new.paint.fill.is_some() && new.opacity == 1.0 {
+        // The old color stays until it is covered, or the background would show through both.
         (1.0, eased)
     } else {
         (1.0 - eased, eased)
     };
-    items.push(Item { opacity: was.opacity * old_opacity, ..old });
-    items.push(Item { shape, opacity: is.opacity * opacity, ..is.clone() });
+    items.push(Item { opacity: old.opacity * old_opacity, ..leaving });
+    items.push(Item { shape, opacity: new.opacity * new_opacity, ..new.clone() });
 }
 
-/// Adds the pieces of a replica that is destroyed.
-fn shatter(items: &mut Vec<Item>, whole: &Item, progress: f64) {
-    let Shape::Glyph(_, (x, y), radius) = whole.shape else { return };
-    let paint = Paint::fill(whole.colors().last().unwrap_or(Color::Dim));
-    for (piece, (right, down)) in
-        [(1.0, -1.0), (1.0, 1.0), (-1.0, 1.0), (-1.0, -1.0)].iter().enumerate()
-    {
-        let spread = 0.8 * radius * progress.sqrt();
-        let center = (x + right * spread, y + down * spread + 2.0 * radius * progress * progress);
-        let shape = Shape::Glyph(Glyph::Shard(piece), center, radius);
-        items.push(Item { shape, paint, opacity: 1.0 - progress.powi(3), ..whole.clone() });
+/// Whether `old` can turn into `new` just by moving and resizing, without a cross-fade.
+fn looks_alike(old: &Item, new: &Item) -> bool {
+    if old.paint != new.paint {
+        return false;
+    }
+    match (&old.shape, &new.shape) {
+        (Shape::Text(a), Shape::Text(b)) => is_recount(a, b),
+        (Shape::Glyph(a, ..), Shape::Glyph(b, ..)) => {
+            std::mem::discriminant(a) == std::mem::discriminant(b)
+        }
+        _ => true,
     }
 }
 
-/// Adds an item that the next drawing no longer has.
+/// Appends the four shards of a destroyed replica, which fly apart, fall and fade.
+fn shatter(items: &mut Vec<Item>, replica: &Item, progress: f64) {
+    let Shape::Glyph(_, (x, y), radius) = replica.shape else { return };
+    let paint = Paint::fill(replica.colors().last().unwrap_or(Color::Dim));
+    let spread = 0.8 * radius * progress.sqrt();
+    let fall = 2.0 * radius * progress * progress;
+    let directions = [(1.0, -1.0), (1.0, 1.0), (-1.0, 1.0), (-1.0, -1.0)];
+    for (quarter, (right, down)) in directions.iter().enumerate() {
+        let center = (x + right * spread, y + down * spread + fall);
+        let shape = Shape::Glyph(Glyph::Shard(quarter), center, radius);
+        items.push(Item { shape, paint, opacity: 1.0 - progress.powi(3), ..replica.clone() });
+    }
+}
+
+/// Appends an item that the next drawing no longer has, at `progress` of its exit animation.
 fn leave(items: &mut Vec<Item>, item: &Item, progress: f64, em: f64) {
-    let slowly = 1.0 - progress.powi(3);
+    let late_fade = 1.0 - progress.powi(3);
     let (offset, opacity) = match item.exit {
         Exit::Fade | Exit::Break => ((0.0, 0.0), (1.0 - 1.6 * progress).max(0.0)),
         Exit::Sink => ((0.0, 0.9 * em * progress), (1.0 - 2.5 * progress).max(0.0)),
-        Exit::Fall => ((2.5 * em * progress, 9.0 * em * progress * progress), slowly),
-        Exit::StrikeOut => ((0.0, 0.0), slowly),
+        Exit::Fall => ((2.5 * em * progress, 9.0 * em * progress * progress), late_fade),
+        Exit::StrikeOut => ((0.0, 0.0), late_fade),
     };
-    let (shape, opacity) = (item.shape.clone().moved(offset), item.opacity * opacity);
-    let left = Item { shape, opacity, is_leaving: true, ..item.clone() };
+    let shape = item.shape.clone().moved(offset);
+    let leaving = Item { shape, opacity: item.opacity * opacity, is_leaving: true, ..item.clone() };
+
+    // The line that strikes a text out grows from left to right.
     if let (Exit::StrikeOut, Shape::Text(text)) = (item.exit, &item.shape) {
-        let (span, y) = (text.area().span, text.at.1);
+        let span = text.area().span;
+        let (_, y) = text.at;
         let length = (span.width + 0.6 * em) * (2.5 * progress).min(1.0);
-        let from = span.left - 0.3 * em;
-        let shape = Shape::Curve(straight((from, y), (from + length, y)));
-        items.push(Item { shape, paint: Paint::line(Color::Ink, Stroke::Thick), ..left.clone() });
+        let start_x = span.left - 0.3 * em;
+        let shape = Shape::Curve(straight((start_x, y), (start_x + length, y)));
+        let paint = Paint::line(Color::Ink, Stroke::Thick);
+        items.push(Item { shape, paint, ..leaving.clone() });
     }
-    items.push(left);
+    items.push(leaving);
 }
 
 fn mix(from: f64, to: f64, share: f64) -> f64 {
     from + (to - from) * share
 }
 
-fn mix_points(from: Point, to: Point, share: f64) -> Point {
-    (mix(from.0, to.0, share), mix(from.1, to.1, share))
+fn mix_points((from_x, from_y): Point, (to_x, to_y): Point, share: f64) -> Point {
+    (mix(from_x, to_x, share), mix(from_y, to_y, share))
 }
 
-/// The point at a share of a curve's way.
+/// The point of a quadratic curve at `share`, from 0 at its start to 1 at its end.
 pub(super) fn along([from, via, to]: [Point; 3], share: f64) -> Point {
     mix_points(mix_points(from, via, share), mix_points(via, to, share), share)
 }
@@ -252,63 +282,69 @@ impl Area {
         self
     }
 
-    fn coming_from(self, was: Area, share: f64) -> Area {
+    fn coming_from(self, old: Area, share: f64) -> Area {
         let (left, top) =
-            mix_points((was.span.left, was.band.top), (self.span.left, self.band.top), share);
-        let width = mix(was.span.width, self.span.width, share);
-        let height = mix(was.band.height, self.band.height, share);
+            mix_points((old.span.left, old.band.top), (self.span.left, self.band.top), share);
+        let width = mix(old.span.width, self.span.width, share);
+        let height = mix(old.band.height, self.band.height, share);
         Area::new(Span { left, width }, Band { top, height })
     }
 }
 
 impl Shape {
-    pub(super) fn moved(self, by: Point) -> Shape {
-        let moved = |(x, y): Point| (x + by.0, y + by.1);
+    pub(super) fn moved(self, offset: Point) -> Shape {
+        let (right, down) = offset;
+        let moved = |(x, y): Point| (x + right, y + down);
         match self {
-            Shape::Box(area, radius) => Shape::Box(area.moved(by), radius),
+            Shape::Box(area, radius) => Shape::Box(area.moved(offset), radius),
             Shape::Glyph(glyph, center, radius) => Shape::Glyph(glyph, moved(center), radius),
             Shape::Curve(points) => Shape::Curve(points.map(moved)),
-            Shape::Tear(area) => Shape::Tear(area.moved(by)),
+            Shape::Tear(area) => Shape::Tear(area.moved(offset)),
             Shape::Text(text) => Shape::Text(Text { at: moved(text.at), ..text }),
         }
     }
 
-    /// How far it lies from another shape, if nothing else tells them apart.
+    /// The offset of this shape from `other`, or `None` if they differ in more than position.
     fn offset_from(&self, other: &Shape) -> Option<Point> {
-        let [(form, at), (other_form, other_at)] = [self, other].map(|shape| {
-            let (x, y) = match shape {
-                Shape::Box(area, _) | Shape::Tear(area) => (area.span.left, area.band.top),
-                Shape::Glyph(_, at, _) | Shape::Curve([at, ..]) | Shape::Text(Text { at, .. }) => {
-                    *at
-                }
-            };
-            (shape.clone().moved((-x, -y)), (x, y))
-        });
-        if form == other_form { Some((at.0 - other_at.0, at.1 - other_at.1)) } else { None }
+        let (x, y) = self.origin();
+        let (other_x, other_y) = other.origin();
+        let is_same_form =
+            self.clone().moved((-x, -y)) == other.clone().moved((-other_x, -other_y));
+        is_same_form.then_some((x - other_x, y - other_y))
     }
 
-    /// This shape at a share of the way from the place and size of another.
-    fn coming_from(&self, was: &Shape, share: f64) -> Shape {
-        match (was, self) {
-            (Shape::Box(was, old_radius), Shape::Box(area, radius)) => {
-                Shape::Box(area.coming_from(*was, share), mix(*old_radius, *radius, share))
+    /// A point that moves with the shape.
+    fn origin(&self) -> Point {
+        match self {
+            Shape::Box(area, _) | Shape::Tear(area) => (area.span.left, area.band.top),
+            Shape::Glyph(_, point, _) | Shape::Curve([point, ..]) => *point,
+            Shape::Text(text) => text.at,
+        }
+    }
+
+    /// This shape, with its position and size between those of `old` (`share` 0) and its own (1).
+    fn coming_from(&self, old: &Shape, share: f64) -> Shape {
+        match (old, self) {
+            (Shape::Box(old, old_radius), Shape::Box(area, radius)) => {
+                Shape::Box(area.coming_from(*old, share), mix(*old_radius, *radius, share))
             }
-            (Shape::Glyph(_, was, old_radius), Shape::Glyph(glyph, center, radius)) => {
+            (Shape::Glyph(_, old_center, old_radius), Shape::Glyph(glyph, center, radius)) => {
                 let radius = mix(*old_radius, *radius, share);
-                Shape::Glyph(*glyph, mix_points(*was, *center, share), radius)
+                Shape::Glyph(*glyph, mix_points(*old_center, *center, share), radius)
             }
-            (Shape::Curve(was), Shape::Curve(points)) => {
-                Shape::Curve([0, 1, 2].map(|at| mix_points(was[at], points[at], share)))
+            (Shape::Curve(old), Shape::Curve(points)) => {
+                Shape::Curve([0, 1, 2].map(|index| mix_points(old[index], points[index], share)))
             }
-            (Shape::Tear(was), Shape::Tear(area)) => Shape::Tear(area.coming_from(*was, share)),
-            (Shape::Text(was), Shape::Text(text)) => {
-                // The anchors may differ, so the middles of the texts are what moves.
-                let (from, to) = (was.area().center(), text.area().center());
-                let start = (text.at.0 + from.0 - to.0, was.at.1);
-                let at = mix_points(start, text.at, share);
-                // A browser sets up a font anew for each size, so sizes go in steps of a pixel.
-                let size = text.size + ((was.size - text.size) * (1.0 - share)).round();
-                Shape::Text(Text { at, size, ..text.clone() })
+            (Shape::Tear(old), Shape::Tear(area)) => Shape::Tear(area.coming_from(*old, share)),
+            (Shape::Text(old), Shape::Text(text)) => {
+                // The texts may be aligned differently, so interpolate between their centers.
+                let (anchor_x, _) = text.at;
+                let (_, old_y) = old.at;
+                let start_x = anchor_x + old.area().span.middle() - text.area().span.middle();
+                let position = mix_points((start_x, old_y), text.at, share);
+                // A browser prepares a font anew for each size, so sizes change by whole pixels.
+                let size = text.size + ((old.size - text.size) * (1.0 - share)).round();
+                Shape::Text(Text { at: position, size, ..text.clone() })
             }
             _ => self.clone(),
         }

@@ -1,5 +1,8 @@
-//! One Region from close by: the replicas with their roles, the arcs from the leader, and the Raft
-//! logs as stacks of blocks.
+//! Draws the close view of one Region: in each store's card, the replica's symbol, its role, a note
+//! and its Raft log as a stack of blocks; and the arcs from the leader to the other replicas.
+//!
+//! A *contrast* shows clusters side by side. The *lane* is the space between PD and the cards, and
+//! the *gutter* the margin left of the cards. Lengths are multiples of `em`, the text size.
 
 use text::text;
 use view::EntityRef;
@@ -15,7 +18,11 @@ use super::{marks, words};
 /// The index before the first entry of every Region's log. TiKV: `RAFT_INIT_LOG_INDEX`.
 const INIT_LOG_INDEX: u64 = 5;
 
-/// The parts of a card's body in a close view.
+/// The height of a line of a note, in ems.
+const NOTE_LINE_HEIGHT: f64 = 1.1;
+
+/// The vertical layout of a card in a close view: symbol, role, note and log, from top to bottom.
+/// A part that does not fit has no height.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(super) struct Body {
     pub(super) mark_y: f64,
@@ -27,56 +34,71 @@ pub(super) struct Body {
 }
 
 impl Body {
-    /// Shares out the height. The role comes first, then the logs, and explanations last.
+    /// Divides the cards' height. After the symbol, the role has priority, then logs, then notes.
     pub(super) fn of(pen: &Pen<'_>) -> Body {
-        let (em, body) = (pen.em, pen.layout.body);
-        // The side of a small contrast needs its room for the symbols.
+        let em = pen.em;
+        let body = pen.layout.body;
+        // A small panel of a contrast needs its height for the symbols.
         let has_logs = pen.picture.scene.layers.has(Layer::Logs)
             && (!pen.is_contrast() || body.height > 7.0 * em || has_remarks(pen));
-        let running = pen.cards().filter(|(_, it, _)| it.is_running && !it.is_bystander);
-        let narrowest = running.map(|(.., card)| card.width).fold(9.0 * em, f64::min);
-        let share = if has_logs { 0.32 } else { 0.62 };
-        let highest = if has_logs { 4.5 } else { 5.5 };
-        let mark =
-            (share * body.height).clamp(2.2 * em, highest * em).min(narrowest).min(body.height);
-        let role = if body.height - mark >= 1.15 * em { 1.15 * em } else { 0.0 };
-        let free = body.height - mark - role;
-        let wanted_lines = match narrowest / em {
-            _ if pen.is_contrast() && !has_remarks(pen) => 0.0,
-            8.6.. => 1.0,
-            4.3.. => 2.0,
-            _ if has_remarks(pen) => 2.0,
-            _ => 0.0,
-        };
-        let least_logs = if has_logs { 2.9 * em } else { 0.0 };
-        let notes = wanted_lines * 1.1 * em;
-        let notes = if free - notes >= least_logs { notes } else { 0.0 };
-        let logs = if has_logs && free - notes >= 1.6 * em { free - notes } else { 0.0 };
-        // Without logs, the symbol and its words stand in the middle of the card.
-        let mark = Band { top: body.top + (free - notes - logs) / 2.0, height: mark };
-        let role = mark.then(role);
-        let notes = role.then(notes);
+        let relevant =
+            pen.cards().filter(|(_, column, _)| column.is_running && !column.is_bystander);
+        let narrowest_card = relevant.map(|(.., card)| card.width).fold(9.0 * em, f64::min);
+
+        let (symbol_share, max_symbol_ems) = if has_logs { (0.32, 4.5) } else { (0.62, 5.5) };
+        let symbol_height = (symbol_share * body.height)
+            .clamp(2.2 * em, max_symbol_ems * em)
+            .min(narrowest_card)
+            .min(body.height);
+        let role_height = if body.height - symbol_height >= 1.15 * em { 1.15 * em } else { 0.0 };
+
+        let free = body.height - symbol_height - role_height;
+        let reserved_for_logs = if has_logs { 2.9 * em } else { 0.0 };
+        let wanted = note_line_count(pen, narrowest_card) * NOTE_LINE_HEIGHT * em;
+        let notes_height = if free - wanted >= reserved_for_logs { wanted } else { 0.0 };
+        let left_over = free - notes_height;
+        let logs_height = if has_logs && left_over >= 1.6 * em { left_over } else { 0.0 };
+
+        // Without logs, the symbol and its texts are centered in the card.
+        let top = body.top + (left_over - logs_height) / 2.0;
+        let symbol = Band { top, height: symbol_height };
+        let role = symbol.then(role_height);
+        let notes = role.then(notes_height);
         Body {
-            mark_y: mark.middle() + 0.06 * mark.height,
-            radius: 0.39 * mark.height,
+            mark_y: symbol.middle() + 0.06 * symbol.height,
+            radius: 0.39 * symbol.height,
             role,
             notes,
-            logs: notes.then(logs),
+            logs: notes.then(logs_height),
         }
     }
 }
 
-/// Whether a replica on any side has a note about its state.
+/// The number of lines that a note needs in a card of this width. Contrasts and very narrow cards
+/// have notes only if there is something to remark on.
+fn note_line_count(pen: &Pen<'_>, card_width: f64) -> f64 {
+    if pen.is_contrast() && !has_remarks(pen) {
+        return 0.0;
+    }
+    match card_width / pen.em {
+        8.6.. => 1.0,
+        4.3.. => 2.0,
+        _ if has_remarks(pen) => 2.0,
+        _ => 0.0,
+    }
+}
+
+/// Whether a replica in any panel has a note about its state: its term, or a log ahead or behind.
 fn has_remarks(pen: &Pen<'_>) -> bool {
-    let has_terms = pen.picture.scene.layers.has(Layer::Raft);
+    let shows_terms = pen.picture.scene.layers.has(Layer::Raft);
     pen.picture.panels.iter().any(|panel| {
-        let Some(opened) = &panel.opened else { return false };
-        let logs = Logs::of(opened, &panel.columns);
-        opened.row.members.iter().any(|member| has_terms || logs.lead(member).is_some())
+        let Some(detail) = &panel.opened else { return false };
+        let logs = Logs::of(detail, &panel.columns);
+        detail.row.members.iter().any(|member| shows_terms || logs.lead(member).is_some())
     })
 }
 
-/// The state of all logs of a Region, against which each one is ahead or behind.
+/// A summary of all Raft logs of a Region, against which each one is ahead or behind.
 pub(super) struct Logs {
     /// The index of the highest block.
     top: u64,
@@ -98,37 +120,43 @@ pub(super) enum Lead {
 }
 
 impl Logs {
-    pub(super) fn of(opened: &Opened, columns: &[Column]) -> Logs {
-        let members = &opened.row.members;
+    /// Summarizes the logs of a Region's replicas. Only replicas that answer count as live.
+    pub(super) fn of(detail: &Opened, columns: &[Column]) -> Logs {
+        let members = &detail.row.members;
         let all = || members.iter().filter_map(|member| Some((member, member.log?)));
         let live = || all().filter(|(member, _)| !member.mark.is_silent());
-        let committed = all().map(|(_, log)| log.committed).max().unwrap_or(0);
-        let voters = live().filter(|(member, _)| !member.is_learner).map(|(_, log)| log.last);
-        // What a stopped leader has committed counts too: the others lack it.
-        let stopped = all().filter(|(member, _)| member.mark == Mark::Stopped);
-        let highest =
-            live().map(|(_, log)| log.landed).chain(stopped.map(|(_, log)| log.committed));
         let leader = members.iter().find(|member| member.mark == Mark::Leader);
-        // Under a leader, a learner is ahead only in a scene that singles it out.
-        let named = Vec::from_iter(members.iter().filter(|it| !columns[it.column].is_dimmed));
-        let singled_out = match named[..] {
+
+        // The stacks reach up to the leader's log, or else to the highest. Entries that a stopped
+        // leader has committed count too, to show that the others lack them.
+        let stopped = all().filter(|(member, _)| member.mark == Mark::Stopped);
+        let heights =
+            live().map(|(_, log)| log.landed).chain(stopped.map(|(_, log)| log.committed));
+        let top = match leader.and_then(|leader| leader.log) {
+            Some(log) => log.landed,
+            None => heights.max().unwrap_or(0),
+        };
+
+        // Under a leader, a learner counts as ahead only if the scene is about it alone.
+        let in_focus: Vec<_> =
+            members.iter().filter(|member| !columns[member.column].is_dimmed).collect();
+        let singled_out = match in_focus[..] {
             [only] if only.is_learner && leader.is_some() => Some(only.column),
             _ => None,
         };
+        let voter_ends = live().filter(|(member, _)| !member.is_learner).map(|(_, log)| log.last);
         let rival = match leader {
-            None => voters.max(),
-            Some(_) if singled_out.is_some() => voters.min(),
+            None => voter_ends.max(),
+            Some(_) if singled_out.is_some() => voter_ends.min(),
             Some(_) => None,
         };
-        Logs {
-            top: leader.and_then(|it| it.log).map_or(highest.max().unwrap_or(0), |it| it.landed),
-            committed,
-            rival,
-            singled_out,
-            term: live().map(|(_, log)| log.term).max().unwrap_or(0),
-        }
+
+        let committed = all().map(|(_, log)| log.committed).max().unwrap_or(0);
+        let term = live().map(|(_, log)| log.term).max().unwrap_or(0);
+        Logs { top, committed, rival, singled_out, term }
     }
 
+    /// The voter's last index with which `member` is compared, if the scene compares it at all.
     fn rival_of(&self, member: &Member) -> Option<u64> {
         if self.singled_out.is_none_or(|column| column == member.column) {
             self.rival
@@ -151,10 +179,11 @@ impl Logs {
 
     /// Whether a member is ahead or behind in a way that the scene should remark on.
     pub(super) fn lead(&self, member: &Member) -> Option<Lead> {
-        let (log, rival) = (member.log?, self.rival_of(member)?);
+        let log = member.log?;
+        let voter_index = self.rival_of(member)?;
         if member.mark.is_silent() {
             None
-        } else if member.is_learner && log.last > rival {
+        } else if member.is_learner && log.last > voter_index {
             Some(Lead::Ahead)
         } else {
             (log.last < self.committed).then_some(Lead::Behind)
@@ -162,186 +191,231 @@ impl Logs {
     }
 }
 
+/// Draws the Region's replicas, if the panel is a close view.
 pub(super) fn draw(pen: &mut Pen<'_>) {
-    let Some(opened) = &pen.panel.opened else { return };
-    let (body, logs) = (Body::of(pen), Logs::of(opened, &pen.panel.columns));
-    // A fold shows its best member. A folded zone shows none.
-    for members in opened.row.members.chunk_by(|a, b| a.column == b.column) {
+    let Some(detail) = &pen.panel.opened else { return };
+    let body = Body::of(pen);
+    let logs = Logs::of(detail, &pen.panel.columns);
+
+    // A card of several stores shows its first (best) member. That of a lost zone shows none.
+    for members in detail.row.members.chunk_by(|a, b| a.column == b.column) {
         let member = &members[0];
         if !pen.panel.columns[member.column].is_lost_zone {
-            replica(pen, opened, member, body, &logs);
-            stack(pen, opened, member, body, &logs);
-            link(pen, opened, member, body);
+            draw_replica(pen, detail, member, body, &logs);
+            draw_log_stack(pen, detail, member, body, &logs);
+            draw_leader_link(pen, detail, member, body);
         }
     }
-    lost_writes(pen, opened, body);
-    explain_blocks(pen, opened, body);
+    draw_lost_writes(pen, detail, body);
+    draw_block_legend(pen, detail, body);
 }
 
-fn replica(pen: &mut Pen<'_>, opened: &Opened, member: &Member, body: Body, logs: &Logs) {
-    let (em, lang, card) = (pen.em, pen.lang, pen.layout.cards[member.column]);
-    let (region, store, x) = (opened.row.regions[0], member.store, card.middle());
-    let center = (x, body.mark_y);
+/// Draws a replica's symbol and, if it runs, its election timer, role and note.
+fn draw_replica(pen: &mut Pen<'_>, detail: &Opened, member: &Member, body: Body, logs: &Logs) {
+    let card = pen.layout.cards[member.column];
+    let region = detail.row.regions[0];
+    let store = member.store;
+    let center = (card.middle(), body.mark_y);
     marks::draw(pen, region.0, member, center, body.radius.min(0.42 * card.width), 1.0);
-    if opened.row.wanted.contains(&member.column) {
+
+    // A dotted circle marks a replica that the exercise wants changed.
+    if detail.row.wanted.contains(&member.column) {
         let paint = Paint::line(Color::Ink, Stroke::Dotted);
         pen.glyph(("wanted", region.0, store.0), Glyph::Circle, center, 1.2 * body.radius, paint);
     }
-    let area = Area::new(card, pen.layout.body);
-    let label = words::member(&opened.row, member, lang);
-    pen.control(
-        Role::Replica(member.mark),
-        Target::Entity(EntityRef::Peer(region, store)),
-        label,
-        area,
-    );
+
+    let target = Target::Entity(EntityRef::Peer(region, store));
+    let label = words::member(&detail.row, member, pen.lang);
+    pen.control(Role::Replica(member.mark), target, label, Area::new(card, pen.layout.body));
     if member.mark == Mark::Stopped || !pen.panel.columns[member.column].is_running {
         return;
     }
 
-    // An election timer is shown once it matters: when heartbeats are overdue.
-    let timer = member.log.and_then(|log| log.timer).filter(|(ticks, _)| *ticks > 2);
-    if let (Some((ticks, timeout)), true) = (timer, opened.can_elect) {
-        let (glyph, paint) =
-            (Glyph::Timer(ticks as f64 / timeout as f64), Paint::line(Color::Warn, Stroke::Thick));
+    // The election timer is only shown once it matters: when heartbeats are overdue.
+    if let Some((ticks, timeout)) = member.log.and_then(|log| log.timer)
+        && ticks > 2
+        && detail.can_elect
+    {
+        let glyph = Glyph::Timer(ticks as f64 / timeout as f64);
+        let paint = Paint::line(Color::Warn, Stroke::Thick);
         pen.glyph(("timer", store.0, 0), glyph, center, body.radius, paint);
     }
 
-    let (color, room) = (marks::color(pen, member), card.width - 0.35 * em);
+    let max_width = card.width - 0.35 * pen.em;
     if body.role.height > 0.0 {
-        let (name, at) = (("role-name", store.0, 0), (x, body.role.middle()));
-        let wordings = words::role(member, opened.replaced == Some(store), lang);
-        if !pen.write_fitting(name, &wordings[..1], at, Font::normal(color).bold(), room) {
-            pen.write_fitting(name, &wordings, at, Font::small(color).bold(), room + 0.3 * em);
-        }
+        draw_role(pen, detail, member, body.role, max_width);
     }
-    let has_terms = pen.picture.scene.layers.has(Layer::Raft);
-    let Some((is_remark, wordings)) =
-        words::note(&opened.row, member, logs.lead(member), has_terms, lang)
-    else {
-        return;
-    };
-    // A follower on a full disk does not copy, whatever its role means.
-    let is_full = pen.panel.columns[member.column].space == Space::Full;
-    if !is_remark && !has_terms && (pen.is_contrast() || is_full) {
-        return;
-    }
-    let font = if is_remark { Font::small(Color::Warn).bold() } else { Font::small(Color::Soft) };
-    let most = (body.notes.height / (1.1 * em)).round() as usize;
-    let lines = wordings.iter().find_map(|words| pen.wrapped(words, font, room, most));
-    for (at, line) in lines.iter().flatten().enumerate() {
-        let y = body.notes.top + (at as f64 + 0.5) * 1.1 * em;
-        pen.write(("note", store.0, at as u64), line, (x, y), font);
+    draw_note(pen, detail, member, logs.lead(member), body.notes, max_width);
+}
+
+/// Draws a replica's role: in full at normal size if that fits, and otherwise small or shortened.
+fn draw_role(pen: &mut Pen<'_>, detail: &Opened, member: &Member, band: Band, max_width: f64) {
+    let name = ("role-name", member.store.0, 0);
+    let position = (pen.x(member.column), band.middle());
+    let color = marks::color(pen, member);
+    let wordings = words::role(member, detail.replaced == Some(member.store), pen.lang);
+    if !pen.write_fitting(name, &wordings[..1], position, Font::normal(color).bold(), max_width) {
+        let small = Font::small(color).bold();
+        pen.write_fitting(name, &wordings, position, small, max_width + 0.3 * pen.em);
     }
 }
 
-/// The number of blocks in a stack, and the distance from one to the next.
+/// Draws the note below a replica's role: its term, a warning that its log is ahead or behind, or
+/// an explanation of the role.
+fn draw_note(
+    pen: &mut Pen<'_>,
+    detail: &Opened,
+    member: &Member,
+    log_offset: Option<Lead>,
+    band: Band,
+    max_width: f64,
+) {
+    let shows_terms = pen.picture.scene.layers.has(Layer::Raft);
+    let note = words::note(&detail.row, member, log_offset, shows_terms, pen.lang);
+    let Some((is_warning, wordings)) = note else { return };
+
+    // Contrasts omit explanations. On a full disk one would be wrong: the follower copies nothing.
+    let is_explanation = !is_warning && !shows_terms;
+    let is_disk_full = pen.panel.columns[member.column].space == Space::Full;
+    if is_explanation && (pen.is_contrast() || is_disk_full) {
+        return;
+    }
+
+    let font = if is_warning { Font::small(Color::Warn).bold() } else { Font::small(Color::Soft) };
+    let max_lines = (band.height / (NOTE_LINE_HEIGHT * pen.em)).round() as usize;
+    let lines = wordings.iter().find_map(|text| pen.wrapped(text, font, max_width, max_lines));
+    for (index, line) in lines.iter().flatten().enumerate() {
+        let y = band.top + (index as f64 + 0.5) * NOTE_LINE_HEIGHT * pen.em;
+        pen.write(("note", member.store.0, index as u64), line, (pen.x(member.column), y), font);
+    }
+}
+
+/// The number of blocks in a log's stack, and the distance from one block to the next.
 fn stack_size(pen: &Pen<'_>, body: Body) -> (u64, f64) {
-    let room = body.logs.height - 0.4 * pen.em;
-    let has_indexes = pen.picture.scene.layers.has(Layer::Raft);
-    let least = if has_indexes { 1.15 } else { 0.62 };
-    let most = if pen.is_contrast() { 5.0 } else { (room / (1.6 * pen.em)).floor().max(6.0) };
-    let count = (room / (least * pen.em)).floor().clamp(1.0, most);
-    (count as u64, (room / count).min(1.7 * pen.em))
+    let height = body.logs.height - 0.4 * pen.em;
+    // A block that shows its index has to be as tall as a line of text.
+    let shows_indexes = pen.picture.scene.layers.has(Layer::Raft);
+    let min_pitch_ems = if shows_indexes { 1.15 } else { 0.62 };
+    let max_count =
+        if pen.is_contrast() { 5.0 } else { (height / (1.6 * pen.em)).floor().max(6.0) };
+    let count = (height / (min_pitch_ems * pen.em)).floor().clamp(1.0, max_count);
+    (count as u64, (height / count).min(1.7 * pen.em))
 }
 
-/// The last entries of a log. All stacks show the same indexes, so their heights compare.
-fn stack(pen: &mut Pen<'_>, opened: &Opened, member: &Member, body: Body, logs: &Logs) {
+/// Draws the last entries of a replica's log as a stack of blocks. All stacks show the same
+/// indexes, so that their heights can be compared.
+fn draw_log_stack(pen: &mut Pen<'_>, detail: &Opened, member: &Member, body: Body, logs: &Logs) {
     let Some(log) = member.log else { return };
     if body.logs.height == 0.0 || matches!(member.mark, Mark::Stopped | Mark::Dead) {
         return;
     }
+
     let (count, pitch) = stack_size(pen, body);
     let color = marks::engine_color(member.engine);
-    let first = logs.top.saturating_sub(count).max(INIT_LOG_INDEX) + 1;
-    let safe = logs.safe_up_to(member, &log);
-    for index in first..=logs.top {
-        let area = block_area(pen, member, body, index - first, pitch);
-        let (paint, exit) = if index > log.last {
+    let first_index = logs.top.saturating_sub(count).max(INIT_LOG_INDEX) + 1;
+    let last_safe_index = logs.safe_up_to(member, &log);
+    for index in first_index..=logs.top {
+        let is_missing = index > log.last;
+        let (paint, exit) = if is_missing {
             (Paint::line(Color::Warn, Stroke::Dashed), Exit::Fade)
         } else if index > log.landed {
+            // The entry's block is still drawn as a message in flight.
             continue;
-        } else if index > safe {
+        } else if index > last_safe_index {
             (Paint::tinted(Color::Warn, Stroke::Thick), Exit::Fall)
         } else if index > logs.committed {
             (Paint::line(color, Stroke::Thin), Exit::Fade)
         } else {
-            (Paint::fill(color.tint()), if index == first { Exit::Sink } else { Exit::Fade })
+            (Paint::fill(color.tint()), if index == first_index { Exit::Sink } else { Exit::Fade })
         };
-        // Region and index in one ID: another Region's blocks must not take these places.
-        let entry = opened.row.regions[0].0.wrapping_mul(1 << 32).wrapping_add(index);
-        let block = pen.rect(("block", member.store.0, entry), Depth::Mark, area, 0.25, paint);
+
+        // The ID includes the Region, so that blocks are not animated into another Region's.
+        let entry_id = detail.row.regions[0].0.wrapping_mul(1 << 32).wrapping_add(index);
+        let area = block_area(pen, member, body, index - first_index, pitch);
+        let block = pen.rect(("block", member.store.0, entry_id), Depth::Mark, area, 0.25, paint);
+        block.exit = exit;
         // A missing block is faint, so that the stack looks shorter.
-        (block.exit, block.opacity) = (exit, if index > log.last { 0.55 } else { 1.0 });
-        if pen.picture.scene.layers.has(Layer::Raft) && index <= log.last {
-            let name = ("index", member.store.0, entry);
+        block.opacity = if is_missing { 0.55 } else { 1.0 };
+        if pen.picture.scene.layers.has(Layer::Raft) && !is_missing {
+            let name = ("index", member.store.0, entry_id);
             pen.write(name, &index.to_string(), area.center(), Font::small(Color::Ink)).exit = exit;
         }
     }
 }
 
-/// The learner in whose place the Region's lost writes are drawn: unsafe recovery has destroyed it
-/// for being ahead. A contrast leaves them to the narrator, since its other side has lost them too.
-pub(super) fn lost_with<'a>(pen: &Pen<'_>, opened: &'a Opened, body: Body) -> Option<&'a Member> {
-    if opened.lost_writes == 0 || pen.is_contrast() || body.logs.height < 2.6 * pen.em {
+/// The learner in whose card the Region's lost writes are drawn: unsafe recovery destroyed it for
+/// being ahead. A contrast leaves them to the story's text, since both of its sides lost them.
+pub(super) fn lost_with<'a>(pen: &Pen<'_>, detail: &'a Opened, body: Body) -> Option<&'a Member> {
+    if detail.lost_writes == 0 || pen.is_contrast() || body.logs.height < 2.6 * pen.em {
         return None;
     }
-    let mut members = opened.row.members.iter();
+    let mut members = detail.row.members.iter();
     members.find(|member| member.is_destroyed && pen.panel.columns[member.column].is_running)
 }
 
-/// The lost writes as blocks that are struck out, below their number.
-fn lost_writes(pen: &mut Pen<'_>, opened: &Opened, body: Body) {
-    let Some(member) = lost_with(pen, opened, body) else { return };
-    let (em, card, (_, pitch)) = (pen.em, pen.layout.cards[member.column], stack_size(pen, body));
-    let count = opened.lost_writes.min(((body.logs.height - 1.4 * em) / pitch) as u64);
-    for place in 0..count {
-        let area = block_area(pen, member, body, place, pitch);
-        pen.rect(("lost", place, 0), Depth::Line, area, 0.25, Paint::fill(Color::WarnTint));
-        let (y, beyond) = (area.band.middle(), 0.3 * em);
-        let (from, to) = ((area.span.left - beyond, y), (area.span.right() + beyond, y));
-        pen.line(("lost", place, 1), from, to, Paint::line(Color::Warn, Stroke::Thick));
+/// Draws the lost writes as a stack of struck-out blocks, with their number above it.
+fn draw_lost_writes(pen: &mut Pen<'_>, detail: &Opened, body: Body) {
+    let Some(member) = lost_with(pen, detail, body) else { return };
+    let em = pen.em;
+    let (_, pitch) = stack_size(pen, body);
+    let count = detail.lost_writes.min(((body.logs.height - 1.4 * em) / pitch) as u64);
+    let overhang = 0.3 * em;
+    for level in 0..count {
+        let area = block_area(pen, member, body, level, pitch);
+        pen.rect(("lost", level, 0), Depth::Line, area, 0.25, Paint::fill(Color::WarnTint));
+        let from = (area.span.left - overhang, area.band.middle());
+        let to = (area.span.right() + overhang, area.band.middle());
+        pen.line(("lost", level, 1), from, to, Paint::line(Color::Warn, Stroke::Thick));
     }
-    let at = (card.middle(), body.logs.bottom() - count as f64 * pitch - 0.75 * em);
-    let (wordings, font) = (words::lost(opened.lost_writes, pen.lang), Font::small(Color::Warn));
-    pen.write_fitting(("lost-count", 0, 0), &wordings, at, font.bold(), card.width);
+
+    let card = pen.layout.cards[member.column];
+    let above_stack = (card.middle(), body.logs.bottom() - count as f64 * pitch - 0.75 * em);
+    let wordings = words::lost(detail.lost_writes, pen.lang);
+    let font = Font::small(Color::Warn).bold();
+    pen.write_fitting(("lost-count", 0, 0), &wordings, above_stack, font, card.width);
 }
 
-/// The block at a place of a member's stack, counted from the bottom.
-fn block_area(pen: &Pen<'_>, member: &Member, body: Body, place: u64, pitch: f64) -> Area {
+/// The area of the block at `level` of a member's stack, counted from the bottom.
+fn block_area(pen: &Pen<'_>, member: &Member, body: Body, level: u64, pitch: f64) -> Area {
     let card = pen.layout.cards[member.column];
-    let y = body.logs.bottom() - 0.1 * pen.em - (place as f64 + 0.5) * pitch;
+    let y = body.logs.bottom() - 0.1 * pen.em - (level as f64 + 0.5) * pitch;
     Area::around((card.middle(), y), (0.62 * card.width).min(6.0 * pen.em), 0.82 * pitch)
 }
 
-/// The way between the replicas in two columns: an arc over the cards, or a straight line between
-/// neighbors where the lane is too low for one.
+/// The quadratic curve between the replicas in the columns `from` and `to`: an arc over the cards,
+/// or a straight line between neighbors if the lane is too low for an arc.
 pub(super) fn way(layout: &Layout, body: Body, em: f64, from: usize, to: usize) -> [Point; 3] {
-    let (start, end) = (layout.cards[from].middle(), layout.cards[to].middle());
-    let distance = from.abs_diff(to);
-    if distance == 1 && layout.lane.height < 3.0 * em {
-        let clear = (1.15 * body.radius).copysign(end - start);
-        return straight((start + clear, body.mark_y), (end - clear, body.mark_y));
+    let start_x = layout.cards[from].middle();
+    let end_x = layout.cards[to].middle();
+    let columns_apart = from.abs_diff(to);
+    if columns_apart == 1 && layout.lane.height < 3.0 * em {
+        let clearance = (1.15 * body.radius).copysign(end_x - start_x);
+        return straight((start_x + clearance, body.mark_y), (end_x - clearance, body.mark_y));
     }
-    let y = body.mark_y - body.radius;
-    let (lowest, highest) =
-        (layout.body.top - 0.25 * em, layout.lane.top + 0.35 * layout.lane.height);
-    // Symbols in the middle of high cards keep their arcs low.
-    let (lowest, highest) = (lowest.max(y - 1.5 * em), highest.max(y - 3.6 * em));
-    let share = (distance - 1) as f64 / (layout.cards.len().max(4) - 2) as f64;
-    let apex = lowest + (highest - lowest) * share.min(1.0);
-    [(start, y), (f64::midpoint(start, end), 2.0 * apex - y), (end, y)]
+
+    // A longer arc rises higher: into the lane, unless the symbols lie far below it.
+    let symbol_top = body.mark_y - body.radius;
+    let lowest_apex = (layout.body.top - 0.25 * em).max(symbol_top - 1.5 * em);
+    let highest_apex = (layout.lane.top + 0.35 * layout.lane.height).max(symbol_top - 3.6 * em);
+    let relative_length = (columns_apart - 1) as f64 / (layout.cards.len().max(4) - 2) as f64;
+    let apex = lowest_apex + (highest_apex - lowest_apex) * relative_length.min(1.0);
+
+    // The control point is twice as high as the apex.
+    let control = (f64::midpoint(start_x, end_x), 2.0 * apex - symbol_top);
+    [(start_x, symbol_top), control, (end_x, symbol_top)]
 }
 
-/// The arc from the leader to a member.
-fn link(pen: &mut Pen<'_>, opened: &Opened, member: &Member, body: Body) {
-    let Some(leader) = opened.row.members.iter().find(|it| it.mark.leads()) else { return };
+/// Draws the arc from the leader to a member that it can reach. The arc is dotted if the link has
+/// a fault or the member does not answer.
+fn draw_leader_link(pen: &mut Pen<'_>, detail: &Opened, member: &Member, body: Body) {
+    let Some(leader) = detail.row.members.iter().find(|member| member.mark.leads()) else { return };
     let columns = &pen.panel.columns;
-    let is_apart = columns[leader.column].is_cut_from(&columns[member.column]);
-    let is_there = columns[member.column].is_running && member.mark != Mark::Stray;
-    if leader.column == member.column || is_apart || !is_there {
+    let is_partitioned = columns[leader.column].is_cut_from(&columns[member.column]);
+    let is_running_member = columns[member.column].is_running && member.mark != Mark::Stray;
+    if leader.column == member.column || is_partitioned || !is_running_member {
         return;
     }
+
     let paint = match member.link {
         Some(LinkFault::Cut) => return,
         Some(LinkFault::Slow(_) | LinkFault::Unreliable) => {
@@ -352,61 +426,81 @@ fn link(pen: &mut Pen<'_>, opened: &Opened, member: &Member, body: Body) {
     };
     let curve = Shape::Curve(way(pen.layout, body, pen.em, leader.column, member.column));
     pen.add(("link", member.store.0, leader.store.0), Depth::Line, curve, paint);
-    let Some(fault) = member.link else { return };
-    // Neighbors behind the same kind of link share one label.
-    let members = &opened.row.members;
-    let is_alike =
-        |column: &usize| members.iter().any(|it| it.column == *column && it.link == member.link);
-    if member.column.checked_sub(1).is_some_and(|before| is_alike(&before)) {
+    if let Some(fault) = member.link {
+        draw_link_fault(pen, detail, member, fault, body);
+    }
+}
+
+/// Names the fault of the link to `member` in a pill above its card.
+fn draw_link_fault(
+    pen: &mut Pen<'_>,
+    detail: &Opened,
+    member: &Member,
+    fault: LinkFault,
+    body: Body,
+) {
+    let Pen { em, layout, .. } = *pen;
+
+    // Adjacent cards with the same fault share one label, which the leftmost draws.
+    let has_same_fault = |column: &usize| {
+        detail.row.members.iter().any(|other| other.column == *column && other.link == member.link)
+    };
+    if member.column > 0 && has_same_fault(&(member.column - 1)) {
         return;
     }
-    let last = (member.column..columns.len()).take_while(is_alike).last().unwrap_or(member.column);
-    let card = pen.layout.cards[member.column].through(pen.layout.cards[last]);
+    let from_here = member.column..pen.panel.columns.len();
+    let last = from_here.take_while(has_same_fault).last().unwrap_or(member.column);
+    let cards = layout.cards[member.column].through(layout.cards[last]);
+
+    // A low lane only has room for PD's remark. The dotted arc still shows the fault.
+    let y = (layout.body.top - 0.7 * em).max(body.mark_y - body.radius - 1.6 * em);
+    if pen.panel.pd.is_some() && y < super::pd::remark_y(pen) + 1.3 * em {
+        return;
+    }
+
+    // The first wording has all the details, and serves as the tooltip.
     let font = Font::small(Color::Warn).bold();
     let wordings = words::link(fault, pen.lang);
-    let words = pen.fitting(&wordings[1..], font, card.width + 0.6 * pen.em).unwrap_or("!");
-    let y = (pen.layout.body.top - 0.7 * pen.em).max(body.mark_y - body.radius - 1.6 * pen.em);
-    // A low lane has room for PD's remark alone. The arc still shows the fault.
-    if pen.panel.pd.is_some() && y < super::pd::remark_y(pen) + 1.3 * pen.em {
-        return;
-    }
-    let area = pen.pill(("link-name", member.store.0, 0), words, (card.middle(), y), font);
+    let text = pen.fitting(&wordings[1..], font, cards.width + 0.6 * em).unwrap_or("!");
+    let area = pen.pill(("link-name", member.store.0, 0), text, (cards.middle(), y), font);
     pen.control(Role::Button, Target::Link(member.store), wordings[0].clone(), area);
 }
 
-/// Says what a block is while all is well: beside the first stack, or else in a free footer.
-fn explain_blocks(pen: &mut Pen<'_>, opened: &Opened, body: Body) {
-    let (em, layout) = (pen.em, pen.layout);
-    let first = opened.row.members.first().filter(|it| it.column == 0 && !it.mark.is_silent());
-    let Some(log) = first.and_then(|member| member.log) else { return };
-    let is_quiet =
-        words::status(&opened.table, true, pen.lang).iter().all(|it| it.grade == Grade::Good);
-    if body.logs.height < 4.5 * em || !is_quiet || log.last <= INIT_LOG_INDEX {
+/// Explains the blocks of a log ("Each block is one write"), but only while the table is healthy.
+/// The legend goes beside the leftmost stack, or else into the footer if that is free.
+fn draw_block_legend(pen: &mut Pen<'_>, detail: &Opened, body: Body) {
+    let Pen { em, layout, lang, .. } = *pen;
+    let Some(first) = detail.row.members.first() else { return };
+    let Some(log) = first.log else { return };
+    let has_stack = first.column == 0 && !first.mark.is_silent() && log.last > INIT_LOG_INDEX;
+    let status = words::status(&detail.table, true, lang);
+    let is_healthy = status.iter().all(|line| line.grade == Grade::Good);
+    if !has_stack || !is_healthy || body.logs.height < 4.5 * em {
         return;
     }
+
+    // Only call the blocks writes if all visible ones are.
     let (count, pitch) = stack_size(pen, body);
-    let shown = count.min(log.last - INIT_LOG_INDEX);
-    let what = if log.writes > shown { "picture-block-write" } else { "picture-block-entry" };
+    let visible = count.min(log.last - INIT_LOG_INDEX);
+    let key = if log.writes > visible { "picture-block-write" } else { "picture-block-entry" };
     let font = Font::small(Color::Soft).at_end();
     if layout.gutter.width == 0.0 {
         if !pen.is_contrast() && pen.panel.rest.is_none() {
-            let words = text!(pen.lang, "picture-block-is", what = pen.lang.text(what));
-            let at = (layout.content.right(), layout.footer.bottom() - 0.5 * em);
-            pen.write_fitting(("block-note", 0, 0), &[words], at, font, 0.6 * layout.content.width);
+            let legend = [text!(lang, "picture-block-is", what = lang.text(key))];
+            let position = (layout.content.right(), layout.footer.bottom() - 0.5 * em);
+            let max_width = 0.6 * layout.content.width;
+            pen.write_fitting(("block-note", 0, 0), &legend, position, font, max_width);
         }
         return;
     }
+
+    // Two lines in the gutter, and a pointer to the third block from the bottom.
     let right = layout.gutter.right() - 0.8 * em;
-    let y = body.logs.bottom() - 0.1 * em - (shown.min(3) as f64 - 0.5) * pitch;
-    let y = y.min(layout.body.bottom() - 1.2 * em);
-    pen.write(
-        ("block-note", 0, 0),
-        &text!(pen.lang, "picture-block"),
-        (right, y - 0.55 * em),
-        font,
-    );
-    pen.write(("block-note", 1, 0), pen.lang.text(what), (right, y + 0.55 * em), font);
-    let block = pen.x(0) - (0.31 * layout.cards[0].width).min(3.0 * em) - 0.3 * em;
+    let block_y = body.logs.bottom() - 0.1 * em - (visible.min(3) as f64 - 0.5) * pitch;
+    let y = block_y.min(layout.body.bottom() - 1.2 * em);
+    pen.write(("block-note", 0, 0), &text!(lang, "picture-block"), (right, y - 0.55 * em), font);
+    pen.write(("block-note", 1, 0), lang.text(key), (right, y + 0.55 * em), font);
+    let block_left = pen.x(0) - (0.31 * layout.cards[0].width).min(3.0 * em);
     let paint = Paint::line(Color::Dim, Stroke::Thin);
-    pen.line(("block-note", 2, 0), (right + 0.25 * em, y), (block, y), paint);
+    pen.line(("block-note", 2, 0), (right + 0.25 * em, y), (block_left - 0.3 * em, y), paint);
 }

@@ -1,4 +1,8 @@
-//! Adds the items of one panel to a drawing, and fits words into the room that they have.
+//! The `Pen`, with which all parts of one cluster's panel are drawn, and the fitting of text.
+//!
+//! Static pages cannot measure text, so widths are estimated. A label comes as *wordings*,
+//! alternative texts from long to short, of which the first that fits is drawn. `em` is the size of
+//! ordinary text in pixels.
 
 use std::rc::Rc;
 
@@ -12,8 +16,15 @@ use super::item::{
     Text,
 };
 
-/// The kind of an item and its IDs. With the panel, they make its key.
+/// The corner radius of cards and other large boxes, in ems.
+pub(super) const BOX_ROUNDING: f64 = 0.65;
+
+/// The kind of an item and two IDs. Together with the panel they make the item's key, by which
+/// animations recognize it in the next drawing.
 pub(super) type Name = (&'static str, u64, u64);
+
+/// The size in pixels that a clickable area should have, so that a finger can hit it.
+pub(super) const MIN_CONTROL_PX: f64 = 24.0;
 
 /// The size, weight, anchor and colour of a text.
 #[derive(Clone, Copy)]
@@ -33,6 +44,11 @@ impl Font {
         Font { ems: Grid::SMALL, ..Font::normal(color) }
     }
 
+    /// A small font that is bold unless it is gray, so that colored labels stand out.
+    pub(super) fn small_label(color: Color) -> Font {
+        if color == Color::Soft { Font::small(color) } else { Font::small(color).bold() }
+    }
+
     pub(super) fn bold(self) -> Font {
         Font { is_bold: true, ..self }
     }
@@ -50,9 +66,9 @@ impl Font {
     }
 
     /// A text in this font, where ordinary text has the size `em`.
-    pub(super) fn text(self, words: &str, at: Point, em: f64) -> Shape {
+    pub(super) fn text(self, text: &str, position: Point, em: f64) -> Shape {
         let Font { ems, is_bold, anchor, .. } = self;
-        Shape::Text(Text { words: plain(words), at, size: ems * em, anchor, is_bold })
+        Shape::Text(Text { words: plain(text), at: position, size: ems * em, anchor, is_bold })
     }
 }
 
@@ -72,22 +88,31 @@ impl<'a> Pen<'a> {
     pub(super) fn new(
         drawing: &'a mut Drawing,
         picture: &'a Picture,
-        side: usize,
+        panel_index: usize,
         lang: Lang,
     ) -> Pen<'a> {
-        let (panel, corner, em) =
-            (&picture.panels[side], picture.grid.corners[side], picture.grid.em);
-        Pen { drawing, picture, panel, layout: &panel.layout, side, corner, em, lang }
+        let panel = &picture.panels[panel_index];
+        Pen {
+            drawing,
+            picture,
+            panel,
+            layout: &panel.layout,
+            side: panel_index,
+            corner: picture.grid.corners[panel_index],
+            em: picture.grid.em,
+            lang,
+        }
     }
 
+    /// Whether the picture shows several clusters side by side.
     pub(super) fn is_contrast(&self) -> bool {
         self.picture.grid.is_contrast()
     }
 
-    /// Each column with its place and its card.
+    /// Each column (one store, or several merged) with its index and the span of its card.
     pub(super) fn cards(&self) -> impl Iterator<Item = (usize, &'a Column, Span)> + use<'a> {
         let cards = self.panel.columns.iter().zip(&self.layout.cards).enumerate();
-        cards.map(|(at, (column, card))| (at, column, *card))
+        cards.map(|(index, (column, card))| (index, column, *card))
     }
 
     /// The middle of a column's card.
@@ -95,11 +120,12 @@ impl<'a> Pen<'a> {
         self.layout.cards[column].middle()
     }
 
-    /// A colour as it can be read on a column's card, which is dark if the store is stopped.
+    /// `color`, or a light color if the column's card is dark because its store is stopped.
     pub(super) fn on_card(&self, column: usize, color: Color) -> Color {
         if self.panel.columns[column].is_running { color } else { Color::OnDark }
     }
 
+    /// Adds an opaque item, and returns it so that the caller can adjust its opacity or exit.
     pub(super) fn add(
         &mut self,
         name: Name,
@@ -107,14 +133,15 @@ impl<'a> Pen<'a> {
         shape: Shape,
         paint: Paint,
     ) -> &mut Item {
-        let key = Key { side: self.side, part: name.0, ids: (name.1, name.2) };
+        let (part, first_id, second_id) = name;
+        let key = Key { side: self.side, part, ids: (first_id, second_id) };
         let shape = shape.moved(self.corner);
         let item =
             Item { key, shape, paint, depth, opacity: 1.0, exit: Exit::Fade, is_leaving: false };
         self.drawing.items.push_mut(item)
     }
 
-    /// A rectangle whose corners have a radius of `rounding` ems.
+    /// Draws a rectangle whose corners have a radius of `rounding` ems.
     pub(super) fn rect(
         &mut self,
         name: Name,
@@ -127,6 +154,7 @@ impl<'a> Pen<'a> {
         self.add(name, depth, Shape::Box(area, radius), paint)
     }
 
+    /// Draws a symbol, such as that of a replica.
     pub(super) fn glyph(
         &mut self,
         name: Name,
@@ -142,90 +170,119 @@ impl<'a> Pen<'a> {
         self.add(name, Depth::Line, Shape::Curve(straight(from, to)), paint)
     }
 
-    pub(super) fn write(&mut self, name: Name, words: &str, at: Point, font: Font) -> &mut Item {
-        self.add(name, Depth::Label, font.text(words, at, self.em), Paint::fill(font.color))
+    pub(super) fn write(
+        &mut self,
+        name: Name,
+        text: &str,
+        position: Point,
+        font: Font,
+    ) -> &mut Item {
+        self.add(name, Depth::Label, font.text(text, position, self.em), Paint::fill(font.color))
     }
 
-    /// Writes the first of some wordings that fits. Returns whether one does.
+    /// Draws the first of `wordings` that fits into `max_width`. Returns whether any does.
     pub(super) fn write_fitting(
         &mut self,
         name: Name,
         wordings: &[impl AsRef<str>],
-        at: Point,
+        position: Point,
         font: Font,
-        room: f64,
+        max_width: f64,
     ) -> bool {
-        let Some(words) = self.fitting(wordings, font, room) else { return false };
-        self.write(name, words, at, font);
+        let Some(text) = self.fitting(wordings, font, max_width) else { return false };
+        self.write(name, text, position, font);
         true
     }
 
-    /// A text on a rounded ground, which keeps lines behind it from crossing the letters. It is
-    /// moved sideways to stay within the panel. Returns its area.
-    pub(super) fn pill(&mut self, name: Name, words: &str, at: Point, font: Font) -> Area {
-        let (width, content) = (self.width(words, font) + 0.9 * self.em, self.layout.content);
-        let x = at.0.min(content.right() - width / 2.0).max(content.left + width / 2.0);
-        let area = Area::around((x, at.1), width, 1.3 * self.em);
-        let ground = Paint::line(font.color, Stroke::Thin).over(Color::Paper);
-        self.rect(name, Depth::Label, area, 1.0, ground);
-        // The words are a second item, which needs a key of its own.
-        self.write((name.0, name.1, u64::MAX - name.2), words, area.center(), font);
+    /// Draws a text on a rounded background, which keeps lines behind it from crossing the letters.
+    /// The pill is moved sideways to stay within the panel. Returns its area.
+    pub(super) fn pill(&mut self, name: Name, text: &str, (x, y): Point, font: Font) -> Area {
+        let width = self.width(text, font) + 0.9 * self.em;
+        let content = self.layout.content;
+        let x = x.min(content.right() - width / 2.0).max(content.left + width / 2.0);
+        let area = Area::around((x, y), width, 1.3 * self.em);
+        let background = Paint::line(font.color, Stroke::Thin).over(Color::Paper);
+        self.rect(name, Depth::Label, area, 1.0, background);
+
+        // The text is a second item, which needs a key of its own.
+        let (part, first_id, second_id) = name;
+        self.write((part, first_id, u64::MAX - second_id), text, area.center(), font);
         area
     }
 
-    pub(super) fn width(&self, words: &str, font: Font) -> f64 {
-        width_in_ems(words, font.is_bold) * font.ems * self.em
+    pub(super) fn width(&self, text: &str, font: Font) -> f64 {
+        width_in_ems(text, font.is_bold) * font.ems * self.em
     }
 
-    /// The first of some wordings that fits into a width.
+    /// The first of `wordings` that fits into `max_width`.
     pub(super) fn fitting<'w>(
         &self,
         wordings: &'w [impl AsRef<str>],
         font: Font,
-        room: f64,
+        max_width: f64,
     ) -> Option<&'w str> {
-        wordings.iter().map(AsRef::as_ref).find(|words| self.width(words, font) <= room)
+        wordings.iter().map(AsRef::as_ref).find(|text| self.width(text, font) <= max_width)
     }
 
-    /// A text, or its beginning and an ellipsis if it is too wide.
-    pub(super) fn clipped(&self, words: &str, font: Font, room: f64) -> String {
-        if self.width(words, font) <= room {
-            return words.to_owned();
+    /// The first of `wordings` that fits into `max_width`, or else the last one, cut short.
+    pub(super) fn fitting_or_ellipsized(
+        &self,
+        wordings: &[String],
+        font: Font,
+        max_width: f64,
+    ) -> String {
+        match self.fitting(wordings, font, max_width) {
+            Some(text) => text.to_owned(),
+            None => self.clipped(&wordings[wordings.len() - 1], font, max_width),
         }
-        let mut kept: String = words.chars().take(120).collect();
-        while kept.chars().count() > 1 && self.width(&format!("{kept}.."), font) > room {
-            kept.pop();
-        }
-        format!("{}…", kept.trim_end())
     }
 
-    /// A text in at most `most` lines of a width; `None` if it needs more.
+    /// `text`, or its beginning and an ellipsis if it is wider than `max_width`.
+    pub(super) fn clipped(&self, text: &str, font: Font, max_width: f64) -> String {
+        if self.width(text, font) <= max_width {
+            return text.to_owned();
+        }
+        // Each step measures the whole prefix, so a very long text is cut down first.
+        let mut prefix: String = text.chars().take(120).collect();
+        while prefix.chars().count() > 1 && self.width(&format!("{prefix}.."), font) > max_width {
+            prefix.pop();
+        }
+        format!("{}…", prefix.trim_end())
+    }
+
+    /// Wraps `text` into lines of `max_width`. Returns `None` if it does not fit into `max_lines`.
     pub(super) fn wrapped(
         &self,
-        words: &str,
+        text: &str,
         font: Font,
-        room: f64,
-        most: usize,
+        max_width: f64,
+        max_lines: usize,
     ) -> Option<Vec<String>> {
-        let lines = wrap(words, room / (font.ems * self.em), font.is_bold);
-        let fits = lines.len() <= most && lines.iter().all(|line| self.width(line, font) <= room);
+        let lines = wrap(text, max_width / (font.ems * self.em), font.is_bold);
+        let fits = lines.len() <= max_lines
+            && lines.iter().all(|line| self.width(line, font) <= max_width);
         fits.then_some(lines)
     }
 
+    /// Makes `area` clickable. `label` is its tooltip and its name for screen readers.
     pub(super) fn control(&mut self, role: Role, target: Target, label: String, area: Area) {
         let is_selected = self.picture.selected.map(Target::Entity).as_ref() == Some(&target);
-        let (cluster, area) = (self.panel.cluster, area.moved(self.corner));
+        let cluster = self.panel.cluster;
+        let area = area.moved(self.corner);
         let control = Control { cluster, target, role, label, area, is_selected };
         Rc::make_mut(&mut self.drawing.controls).push(control);
     }
 }
 
-/// A straight line as a curve, so that it can bend into an arc.
+/// A straight line as a quadratic curve, so that an animation can bend it into an arc.
 pub(super) fn straight(from: Point, to: Point) -> [Point; 3] {
-    [from, (f64::midpoint(from.0, to.0), f64::midpoint(from.1, to.1)), to]
+    let (from_x, from_y) = from;
+    let (to_x, to_y) = to;
+    [from, (f64::midpoint(from_x, to_x), f64::midpoint(from_y, to_y)), to]
 }
 
-/// An estimate for common interface fonts: static pictures are made where nothing can be measured.
+/// Estimates the width of a text in common interface fonts, since static pictures are made without
+/// a browser that could measure it.
 pub(super) fn width_in_ems(text: &str, is_bold: bool) -> f64 {
     let width = |c: char| match c {
         ' ' | 'i' | 'j' | 'l' | '.' | ',' | ':' | '·' | '’' => 0.26,
@@ -240,13 +297,14 @@ pub(super) fn width_in_ems(text: &str, is_bold: bool) -> f64 {
     text.chars().map(|c| width(c) * weight(c)).sum()
 }
 
-/// Breaks a text into lines of at most `ems`, since SVG does not wrap. Chinese breaks after any
-/// character, but not before punctuation.
-pub(super) fn wrap(text: &str, ems: f64, is_bold: bool) -> Vec<String> {
+/// Breaks a text into lines at most `max_ems` wide, since SVG does not wrap. Chinese may break
+/// after any character, but not before punctuation.
+pub(super) fn wrap(text: &str, max_ems: f64, is_bold: bool) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for word in text.split_inclusive(|c| c == ' ' || c > '\u{2fff}') {
         let is_punctuation = word.starts_with(['，', '。', '、', '；', '：']);
-        let fits = |line: &str| width_in_ems(&format!("{line}{}", word.trim_end()), is_bold) <= ems;
+        let fits =
+            |line: &str| width_in_ems(&format!("{line}{}", word.trim_end()), is_bold) <= max_ems;
         match lines.last_mut() {
             Some(line) if is_punctuation || fits(line) => line.push_str(word),
             Some(_) | None => lines.push(word.to_owned()),
@@ -255,7 +313,7 @@ pub(super) fn wrap(text: &str, ems: f64, is_bold: bool) -> Vec<String> {
     lines.iter().map(|line| line.trim().to_owned()).collect()
 }
 
-/// The first and last place of each run of neighbors with the same key.
+/// The first and last index of each run of consecutive items with the same key.
 pub(super) fn runs<T, K: PartialEq>(items: &[T], key: impl Fn(&T) -> K) -> Vec<(usize, usize)> {
     let mut next = 0;
     let run = |chunk: &[T]| {

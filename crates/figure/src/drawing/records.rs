@@ -1,4 +1,8 @@
-//! PD's records of the stores, in its bar: their states, or the stores whose addresses it knows.
+//! Draws PD's records of the stores into its bar: their states, or whose addresses it knows.
+//!
+//! Each entry lies above its store's card (or *column*, which may stand for several stores). A card
+//! is *dimmed* if the scene is about other stores. *Wordings* are alternative texts, longest first.
+//! Lengths are multiples of `em`, the text size.
 
 use sim::store::StoreStatus;
 use view::picture::{Column, Span};
@@ -11,123 +15,169 @@ use super::pd::{spread, strike_out};
 use super::pen::{Font, Pen, runs};
 use super::words;
 
-/// An entry for each card. It is struck out if PD answers a lookup without an address.
-pub(super) fn addresses(pen: &mut Pen<'_>, room: Span) {
-    let (em, share) = (pen.em, room.width / pen.panel.columns.len() as f64);
-    let font = if share < 3.4 * em { Font::small(Color::Ink) } else { Font::normal(Color::Ink) };
-    let wanted = pen.cards().map(|(_, column, card)| {
-        let least = pen.width(&column.number(), font.bold()) + 0.9 * em;
-        (card.middle(), (0.7 * card.width).min(4.0 * em).max(least).min(share - 0.2 * em))
-    });
-    let spans = spread(&Vec::from_iter(wanted), room, 0.15 * em);
-    let (y, height) = (pen.layout.pd.middle(), (0.74 * pen.layout.pd.height).max(1.4 * em));
-    for ((_, column, _), span) in pen.cards().zip(spans) {
-        let (key, area) =
-            (column.stores[0].0, Area::around((span.middle(), y), span.width, height));
-        let (paint, color) = match column.engine.map_or(Color::Kv, engine_color) {
-            _ if !words::can_return(column) => (Paint::line(Color::Dim, Stroke::Thin), Color::Soft),
-            engine => (Paint::fill(engine.tint()), engine),
+/// Draws an entry for each card, which is struck out if PD has no address for its stores.
+pub(super) fn addresses(pen: &mut Pen<'_>, available: Span) {
+    let em = pen.em;
+    let slot_width = available.width / pen.panel.columns.len() as f64;
+    let font =
+        if slot_width < 3.4 * em { Font::small(Color::Ink) } else { Font::normal(Color::Ink) };
+    let mut preferred = Vec::new();
+    for (_, column, card) in pen.cards() {
+        let min_width = pen.width(&column.number(), font.bold()) + 0.9 * em;
+        let width = (0.7 * card.width).min(4.0 * em).max(min_width).min(slot_width - 0.2 * em);
+        preferred.push((card.middle(), width));
+    }
+
+    let y = pen.layout.pd.middle();
+    let height = (0.74 * pen.layout.pd.height).max(1.4 * em);
+    for ((_, column, _), span) in pen.cards().zip(spread(&preferred, available, 0.15 * em)) {
+        let has_address = words::can_return(column);
+        let (paint, color) = if has_address {
+            let color = column.engine.map_or(Color::Kv, engine_color);
+            (Paint::fill(color.tint()), color)
+        } else {
+            (Paint::line(Color::Dim, Stroke::Thin), Color::Soft)
         };
+
+        let card_id = column.stores[0].0;
+        let area = Area::around((span.middle(), y), span.width, height);
         let font = Font::normal(color).sized(font.ems).bold();
-        let words = pen.clipped(&column.number(), font, span.width);
-        pen.rect(("listed", key, 0), Depth::Mark, area, 0.4, paint);
-        pen.write(("listed", key, 1), &words, area.center(), font);
-        if !words::can_return(column) {
-            strike_out(pen, key, area.center(), pen.width(&words, font));
+        let text = pen.clipped(&column.number(), font, span.width);
+        pen.rect(("listed", card_id, 0), Depth::Mark, area, 0.4, paint);
+        pen.write(("listed", card_id, 1), &text, area.center(), font);
+        if !has_address {
+            strike_out(pen, card_id, area.center(), pen.width(&text, font));
         }
     }
 }
 
-/// The state of each store that is worth a word. Neighbors in the same state share one.
-pub(super) fn states(pen: &mut Pen<'_>, room: Span) {
-    let (em, lang, columns) = (pen.em, pen.lang, &pen.panel.columns);
-    let is_subject = pen.picture.scene.subject == Subject::States;
+/// The label of a state that one card, or several adjacent ones, have in PD.
+struct StateLabel {
+    first_column: usize,
+    /// The span of all cards that the label is about.
+    cards: Span,
+    font: Font,
+    wordings: Vec<String>,
+}
+
+impl StateLabel {
+    /// The wording at `level`, from 0 for the longest, or the shortest if there are fewer.
+    fn wording(&self, level: usize) -> &str {
+        &self.wordings[level.min(self.wordings.len() - 1)]
+    }
+}
+
+/// Draws the stores' states that are worth mentioning, or "All stores are Up".
+pub(super) fn states(pen: &mut Pen<'_>, available: Span) {
+    let labels = state_labels(pen);
+    if labels.is_empty() && pen.panel.columns.iter().all(|column| column.standing.is_some()) {
+        let center = (available.middle(), pen.layout.pd.middle());
+        let text = pen.lang.text("picture-all-up");
+        pen.write(("all-up", 0, 0), text, center, Font::small(Color::Soft));
+    }
+
+    let (texts, spans) = lay_out_labels(pen, &labels, available);
+    for ((label, text), span) in labels.iter().zip(texts).zip(spans) {
+        draw_state_label(pen, label, &text, span);
+    }
+}
+
+/// Whether the scene is about the states of stores, and this column's in particular.
+fn is_highlighted(pen: &Pen<'_>, column: &Column) -> bool {
+    pen.picture.scene.subject == Subject::States && !column.is_dimmed
+}
+
+/// A label for each run of adjacent cards in the same state. Healthy stores get none, unless the
+/// scene is about them.
+fn state_labels(pen: &Pen<'_>) -> Vec<StateLabel> {
+    let columns = &pen.panel.columns;
+    let is_about_states = pen.picture.scene.subject == Subject::States;
     let state = |column: &Column| {
-        let is_plain = column.standing == Some(Standing::Known(StoreStatus::Up))
+        let is_healthy = column.standing == Some(Standing::Known(StoreStatus::Up))
             && column.is_running
             && !column.owes_report
             && !column.is_unheard;
-        if is_plain && (!is_subject || column.is_dimmed) {
+        if is_healthy && !is_highlighted(pen, column) {
             return None;
         }
-        words::record(column, is_subject || pen.panel.lookup.is_some(), lang)
+        words::record(column, is_about_states || pen.panel.lookup.is_some(), pen.lang)
     };
-    let mut chips = Vec::new();
+
+    let mut labels = Vec::new();
     for (first, last) in runs(columns, state) {
-        if let Some((color, mut wordings)) = state(&columns[first]) {
-            // Without a line to its card, a bare state would be taken for that of PD itself.
-            let has_line = is_subject && !columns[first].is_dimmed;
-            if !has_line && !columns[first].owes_report {
-                let named = words::record_of(&columns[first..=last], &wordings[0], lang);
-                let is_kept = !pen.is_contrast() || words::can_return(&columns[first]);
-                wordings = if is_kept { [named, wordings].concat() } else { named };
-            }
-            chips.push((
-                first,
-                pen.layout.cards[first].through(pen.layout.cards[last]),
-                color,
-                wordings,
-            ));
+        let column = &columns[first];
+        let Some((color, mut wordings)) = state(column) else { continue };
+
+        // Only a highlighted label has a line to its card. The others name their stores, or the
+        // state would be taken for that of PD itself.
+        if !is_highlighted(pen, column) && !column.owes_report {
+            let named = words::record_of(&columns[first..=last], &wordings[0], pen.lang);
+            let allows_bare_state = !pen.is_contrast() || words::can_return(column);
+            wordings = if allows_bare_state { [named, wordings].concat() } else { named };
         }
+        let cards = pen.layout.cards[first].through(pen.layout.cards[last]);
+        let font = if is_about_states { Font::normal(color) } else { Font::small(color) };
+        labels.push(StateLabel { first_column: first, cards, font: font.bold(), wordings });
     }
+    labels
+}
 
-    if chips.is_empty() && columns.iter().all(|column| column.standing.is_some()) {
-        let at = (room.middle(), pen.layout.pd.middle());
-        pen.write(("all-up", 0, 0), lang.text("picture-all-up"), at, Font::small(Color::Soft));
-    }
+/// Returns the text and the span of each label. All labels use the same level of wording: the
+/// longest with which they fit side by side. If none does, each is cut down to an equal share.
+fn lay_out_labels(
+    pen: &Pen<'_>,
+    labels: &[StateLabel],
+    available: Span,
+) -> (Vec<String>, Vec<Span>) {
+    let em = pen.em;
+    let gap = 0.15 * em;
+    let padding = 0.75 * em;
+    let total_width = |level: usize| -> f64 {
+        labels.iter().map(|label| pen.width(label.wording(level), label.font) + padding).sum()
+    };
+    let level = (0..3).find(|level| total_width(*level) <= available.width - gap);
+    let equal_share = (available.width - gap) / labels.len().max(1) as f64 - padding;
 
-    // A word may be wider than its cards, as long as all words fit into the bar.
-    let font =
-        |color| if is_subject { Font::normal(color).bold() } else { Font::small(color).bold() };
-    let at_level = |words: &[String], level: usize| words[level.min(words.len() - 1)].clone();
-    let level = (0..3).find(|level| {
-        let width =
-            |color, words: &[String]| pen.width(&at_level(words, *level), font(color)) + 0.75 * em;
-        let needed = chips.iter().map(|(.., color, words)| width(*color, words));
-        needed.sum::<f64>() <= room.width - 0.15 * em
-    });
-    let share = (room.width - 0.15 * em) / chips.len().max(1) as f64 - 0.75 * em;
-    let (mut texts, mut wanted) = (Vec::new(), Vec::new());
-    for (_, cards, color, wordings) in &chips {
-        let words = match level {
-            Some(level) => at_level(wordings, level),
-            None => pen.clipped(&wordings[wordings.len() - 1], font(*color), share),
+    let mut texts = Vec::new();
+    let mut preferred = Vec::new();
+    for label in labels {
+        let text = match level {
+            Some(level) => label.wording(level).to_owned(),
+            None => pen.clipped(label.wording(usize::MAX), label.font, equal_share),
         };
-        let least = pen.width(&words, font(*color)) + 0.55 * em;
-        wanted.push((
-            cards.middle(),
-            if level.is_some() && least > share {
-                least
-            } else {
-                least.max(cards.width.min(share + 0.5 * em) - 0.4 * em)
-            },
-        ));
-        texts.push(words);
+        // A short label is widened to cover its cards, as far as its share allows.
+        let min_width = pen.width(&text, label.font) + 0.55 * em;
+        let width = if level.is_some() && min_width > equal_share {
+            min_width
+        } else {
+            min_width.max(label.cards.width.min(equal_share + 0.5 * em) - 0.4 * em)
+        };
+        preferred.push((label.cards.middle(), width));
+        texts.push(text);
     }
-    let (y, height) = (pen.layout.pd.middle(), (0.72 * pen.layout.pd.height).max(1.4 * em));
-    let spans = spread(&wanted, room, 0.15 * em);
-    for (((first, cards, color, _), words), span) in chips.into_iter().zip(texts).zip(spans) {
-        let (key, center) = (columns[first].stores[0].0, (span.middle(), y));
-        let area = Area::around(center, span.width, height);
-        if cards.width > pen.layout.cards[first].width && (!is_subject || columns[first].is_dimmed)
-        {
-            // The ground shows which stores the word is about.
-            pen.rect(("state", key, 0), Depth::Mark, area, 0.4, Paint::fill(color.tint()));
+    (texts, spread(&preferred, available, gap))
+}
+
+/// Draws one state into `span` of PD's bar. A highlighted one has a frame and a line to its cards.
+fn draw_state_label(pen: &mut Pen<'_>, label: &StateLabel, text: &str, span: Span) {
+    let layout = pen.layout;
+    let column = &pen.panel.columns[label.first_column];
+    let card_id = column.stores[0].0;
+    let color = label.font.color;
+    let center = (span.middle(), layout.pd.middle());
+    let area = Area::around(center, span.width, (0.72 * layout.pd.height).max(1.4 * pen.em));
+
+    if is_highlighted(pen, column) {
+        let frame = Paint::tinted(color, Stroke::Thick);
+        pen.rect(("state", card_id, 0), Depth::Mark, area, 0.4, frame);
+        if pen.panel.lookup.is_none() {
+            let from = (span.middle(), area.band.bottom());
+            let to = (label.cards.middle(), layout.body.top);
+            pen.line(("state", card_id, 2), from, to, Paint::line(color, Stroke::Thick));
         }
-        if is_subject && !columns[first].is_dimmed {
-            pen.rect(
-                ("state", key, 0),
-                Depth::Mark,
-                area,
-                0.4,
-                Paint::tinted(color, Stroke::Thick),
-            );
-            if pen.panel.lookup.is_none() {
-                let from = (center.0, area.band.bottom());
-                let to = (cards.middle(), pen.layout.body.top);
-                pen.line(("state", key, 2), from, to, Paint::line(color, Stroke::Thick));
-            }
-        }
-        pen.write(("state", key, 1), &words, center, font(color));
+    } else if label.cards.width > layout.cards[label.first_column].width {
+        // With several cards, a background shows which of them the label is about.
+        pen.rect(("state", card_id, 0), Depth::Mark, area, 0.4, Paint::fill(color.tint()));
     }
+    pen.write(("state", card_id, 1), text, center, label.font);
 }

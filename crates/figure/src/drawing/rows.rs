@@ -1,4 +1,8 @@
-//! The whole cluster: each Region is a line that joins its members, under the status of its table.
+//! Draws the view of the whole cluster: each Region is a *row*, a line across the store cards that
+//! joins the symbols of its replicas. Similar Regions may share a row.
+//!
+//! The rows of a table form a *block*, whose name and status are in the *gutter*, the left margin.
+//! A *contrast* shows clusters side by side. Lengths are multiples of `em`, the text size.
 
 use sim::sorted::Order;
 use text::text;
@@ -7,308 +11,389 @@ use view::picture::{Band, Block, Condition, Layout, Mark, Member, Panel, Row, Sp
 use view::scene::{Grade, Layer};
 use view::state::links::LinkFault;
 
-use super::item::{Area, Color, Depth, Glyph, Paint, Role, Stroke};
+use super::item::{Area, Color, Depth, Glyph, Paint, Point, Role, Stroke};
 use super::marks::{self, DIMMED};
-use super::pen::{Font, Pen};
+use super::pen::{Font, MIN_CONTROL_PX, Pen};
 use super::words;
 
-/// The height of the highest row, and the least gap between two tables, in ems.
+/// The maximum height of a row, in ems.
 const HIGHEST_ROW: f64 = 3.6;
+
+/// The height of a row with which the room for the tables' status is judged, in ems.
+const COMPACT_ROW_HEIGHT: f64 = 1.3;
+
+/// The minimum gap between two tables, in ems.
 const GAP: f64 = 0.25;
 
-/// The place of each block, and of each of its rows. Tables first get room for their status, then
-/// the rows grow.
+/// The vertical band of each block, and those of its rows. Tables first get room for their status,
+/// and then the rows grow as far as they can.
 pub(super) fn bands(panel: &Panel, em: f64) -> Vec<(Band, Vec<Band>)> {
-    let (blocks, body) = (&panel.blocks, panel.layout.body);
-    let room = body.height / em;
-    let height = |block: &Block, row: f64, lines: f64| {
-        let status = match block.caption {
-            Some(_) => f64::min(lines, 2.0),
-            None if block.tables.is_empty() => 1.0,
-            None => lines,
-        };
-        (block.rows.len() as f64 * row).max(status * Layout::LINE)
+    let blocks = &panel.blocks;
+    let body = panel.layout.body;
+
+    // Heights are in ems until the bands are made.
+    let available = body.height / em;
+    let total_height = |row_height, text_lines| -> f64 {
+        blocks.iter().map(|block| block_height(block, row_height, text_lines) + GAP).sum()
     };
-    let total = |row, lines| blocks.iter().map(|it| height(it, row, lines) + GAP).sum::<f64>();
-    let lines = [3.0, 2.0].into_iter().find(|lines| total(1.3, *lines) <= room).unwrap_or(1.0);
-    let mut row = HIGHEST_ROW;
-    // Higher rows get wider gaps, too.
-    while row > 1.0 && total(row, lines) + blocks.len() as f64 * 0.4 * (row - 1.3).max(0.0) > room {
-        row -= 0.05;
+    let fits = |text_lines: &f64| total_height(COMPACT_ROW_HEIGHT, *text_lines) <= available;
+    let text_lines = [3.0, 2.0].into_iter().find(fits).unwrap_or(1.0);
+
+    // Taller rows need wider gaps, too.
+    let extra_gaps =
+        |row_height: f64| blocks.len() as f64 * 0.4 * (row_height - COMPACT_ROW_HEIGHT).max(0.0);
+    let mut row_height = HIGHEST_ROW;
+    while row_height > 1.0
+        && total_height(row_height, text_lines) + extra_gaps(row_height) > available
+    {
+        row_height -= 0.05;
     }
-    let gap = (GAP + (room - total(row, lines)) / blocks.len().max(1) as f64) * em;
+
+    // The remaining height goes to the gaps. Each block's rows are centered in it.
+    let spare = available - total_height(row_height, text_lines);
+    let gap = (GAP + spare / blocks.len().max(1) as f64) * em;
     let mut top = body.top + gap / 2.0;
-    let mut placed = Vec::new();
+    let mut bands = Vec::new();
     for block in blocks {
-        let band = Band { top, height: height(block, row, lines) * em };
-        let first = band.middle() - block.rows.len() as f64 * row * em / 2.0;
-        let of_row = |at: usize| Band { top: first + at as f64 * row * em, height: row * em };
-        placed.push((band, (0..block.rows.len()).map(of_row).collect()));
+        let band = Band { top, height: block_height(block, row_height, text_lines) * em };
+        let rows_top = band.middle() - block.rows.len() as f64 * row_height * em / 2.0;
+        let row_band = |index: usize| Band {
+            top: rows_top + index as f64 * row_height * em,
+            height: row_height * em,
+        };
+        bands.push((band, (0..block.rows.len()).map(row_band).collect()));
         top = band.bottom() + gap;
     }
-    placed
+    bands
 }
 
+/// The height of a block in ems: enough for its rows, and for `text_lines` of name and status.
+fn block_height(block: &Block, row_height: f64, text_lines: f64) -> f64 {
+    let needed_lines = match block.caption {
+        Some(_) => f64::min(text_lines, 2.0),
+        None if block.tables.is_empty() => 1.0,
+        None => text_lines,
+    };
+    (block.rows.len() as f64 * row_height).max(needed_lines * Layout::LINE)
+}
+
+/// Draws every block with its rows.
 pub(super) fn draw(pen: &mut Pen<'_>) {
     let panel = pen.panel;
-    let mut all_rows = pen.picture.panels.iter().flat_map(Panel::rows);
-    let has_loud_row = all_rows.any(|row| !row.is_quiet);
-    let id_font = Font::small(Color::Soft).bold();
-    let ids = panel.rows().map(|row| pen.width(&words::row_number(row), id_font));
-    let id_width = ids.fold(0.0, f64::max) + 0.5 * pen.em;
-    // A narrow gutter keeps its room for the names of the tables.
-    let has_room = pen.layout.gutter.width - id_width >= 4.15 * pen.em;
-    let id_width = if has_room && !pen.picture.is_of_files { id_width } else { 0.0 };
-    let mut labeled = Vec::new();
-    for (at, (block, (band, rows))) in panel.blocks.iter().zip(bands(panel, pen.em)).enumerate() {
-        table(pen, at, block, band, id_width);
-        for (row, band) in block.rows.iter().zip(rows).filter(|(row, _)| !row.regions.is_empty()) {
-            let is_quiet = has_loud_row && row.is_quiet;
-            name(pen, row, band, id_width);
-            line(pen, row, band, is_quiet);
-            members(pen, row, band, is_quiet, &mut labeled);
+    let id_width = id_column_width(pen);
+    // Uneventful rows are only dimmed if some row in the picture is worth attention.
+    let has_notable_row = pen.picture.panels.iter().flat_map(Panel::rows).any(|row| !row.is_quiet);
+
+    let mut used_labels = Vec::new();
+    let blocks = panel.blocks.iter().zip(bands(panel, pen.em));
+    for (block_index, (block, (block_band, row_bands))) in blocks.enumerate() {
+        draw_table_status(pen, block_index, block, block_band, id_width);
+        for (row, band) in block.rows.iter().zip(row_bands) {
+            if row.regions.is_empty() {
+                continue;
+            }
+            let is_dimmed = has_notable_row && row.is_quiet;
+            draw_row_id(pen, row, band, id_width);
+            draw_row_line(pen, row, band, is_dimmed);
+            draw_replicas(pen, row, band, is_dimmed, &mut used_labels);
         }
     }
 }
 
-/// A table's name, and as many lines of its status as fit: the worst first.
-fn table(pen: &mut Pen<'_>, at: usize, block: &Block, band: Band, id_width: f64) {
-    let (em, lang, gutter) = (pen.em, pen.lang, pen.layout.gutter);
-    let span = Span { left: gutter.left, width: gutter.width - id_width - 0.25 * em };
-    // A loss that all sides share is for the narrator to say, once.
-    let lost_on = |panel: &Panel| panel.blocks[at].lost_writes;
-    let shows_losses =
-        !pen.is_contrast() || pen.picture.panels.iter().any(|it| lost_on(it) != block.lost_writes);
+/// The width that the Regions' IDs take in the gutter, or 0 if they are left out: a narrow gutter
+/// keeps its room for the tables' names, and a real cluster's picture has no single Regions.
+fn id_column_width(pen: &Pen<'_>) -> f64 {
+    let font = Font::small(Color::Soft).bold();
+    let widths = pen.panel.rows().map(|row| pen.width(&words::row_number(row), font));
+    let width = widths.fold(0.0, f64::max) + 0.5 * pen.em;
+    let has_room = pen.layout.gutter.width - width >= 4.15 * pen.em;
+    if has_room && !pen.picture.is_of_files { width } else { 0.0 }
+}
+
+/// Draws a table's name in the gutter, and as many lines of its status as fit, the worst first.
+fn draw_table_status(
+    pen: &mut Pen<'_>,
+    block_index: usize,
+    block: &Block,
+    band: Band,
+    id_width: f64,
+) {
+    let Pen { em, lang, layout, .. } = *pen;
+    let span = Span { left: layout.gutter.left, width: layout.gutter.width - id_width - 0.25 * em };
+
+    // If all sides of a contrast have lost the same writes, the story's text says so once.
+    let differs = |panel: &Panel| panel.blocks[block_index].lost_writes != block.lost_writes;
+    let shows_losses = !pen.is_contrast() || pen.picture.panels.iter().any(differs);
     let mut status = words::status(block, shows_losses, lang);
-    let summary: Vec<String> = status.iter().map(|line| line.wordings[0].clone()).collect();
+    if let [(table, name)] = &block.tables[..] {
+        let full_status: Vec<_> = status.iter().map(|line| line.wordings[0].clone()).collect();
+        let label = format!("{name}: {}", lang.list(&full_status));
+        let target = Target::Entity(EntityRef::Table(*table));
+        pen.control(Role::Button, target, label, Area::new(span, band));
+    }
+
+    // A healthy table gets one line of status, or two in a scene about particular tables.
     if status.iter().all(|line| line.grade == Grade::Good) {
         status.truncate(if pen.picture.scene.tables().is_empty() { 1 } else { 2 });
     }
     status.order_by_key(|line| std::cmp::Reverse(line.grade));
     let worst = status.first().map_or(Grade::Good, |line| line.grade);
-    status.truncate(((band.height + 0.3 * em) / (Layout::LINE * em)).max(1.0) as usize - 1);
+    let max_lines = ((band.height + 0.3 * em) / (Layout::LINE * em)).max(1.0) as usize;
+    status.truncate(max_lines - 1);
 
-    // Without a line of status, the name itself carries the worst one.
-    let mut name = words::tables(block, lang);
-    let font = match block.tables.len() {
-        0 if block.caption.is_none() => Font::small(Color::Soft),
-        _ if status.is_empty() && worst != Grade::Good => {
-            name = format!("{} {name}", words::grade_sign(worst));
-            Font::small(worst.into()).bold()
-        }
-        _ if pen.width(&name, Font::normal(Color::Ink).bold()) > span.width => {
-            Font::small(Color::Ink).bold()
-        }
-        _ => Font::normal(Color::Ink).bold(),
-    };
-    let key = block.tables.first().map_or(u64::MAX - at as u64, |(table, _)| table.0);
-    let top = band.middle() - status.len() as f64 * Layout::LINE * em / 2.0;
-    pen.write(
-        ("table", key, 0),
-        &pen.clipped(&name, font, span.width),
-        (span.left, top),
-        font.at_start(),
-    );
-    for (at, line) in status.iter().enumerate() {
-        let (y, font) =
-            (top + (at + 1) as f64 * Layout::LINE * em, Font::small(line.grade.into()).bold());
-        let shortest = pen.clipped(&line.wordings[line.wordings.len() - 1], font, span.width);
-        let words = pen.fitting(&line.wordings, font, span.width).unwrap_or(&shortest);
-        pen.write(("status", key, at as u64), words, (span.left, y), font.at_start());
-    }
-    if let [(table, name)] = &block.tables[..] {
-        let label = format!("{name}: {}", lang.list(&summary));
-        pen.control(
-            Role::Button,
-            Target::Entity(EntityRef::Table(*table)),
-            label,
-            Area::new(span, band),
-        );
+    let id = block.tables.first().map_or(u64::MAX - block_index as u64, |(table, _)| table.0);
+    let name_y = band.middle() - status.len() as f64 * Layout::LINE * em / 2.0;
+    // Without a line of status, the name itself shows the worst grade.
+    let name_grade = if status.is_empty() { worst } else { Grade::Good };
+    let (name, font) = table_title(pen, block, name_grade, span.width);
+    pen.write(("table", id, 0), &name, (span.left, name_y), font.at_start());
+    for (index, line) in status.iter().enumerate() {
+        let y = name_y + (index + 1) as f64 * Layout::LINE * em;
+        let font = Font::small(line.grade.into()).bold();
+        let text = pen.fitting_or_ellipsized(&line.wordings, font, span.width);
+        pen.write(("status", id, index as u64), &text, (span.left, y), font.at_start());
     }
 }
 
-/// A Region's ID, or the count of a group. A click on it opens the close view.
-fn name(pen: &mut Pen<'_>, row: &Row, band: Band, width: f64) {
+/// A block's name, cut to `max_width`, and its font. A bad `grade` adds its sign and its color.
+fn table_title(pen: &Pen<'_>, block: &Block, grade: Grade, max_width: f64) -> (String, Font) {
+    let mut name = words::tables(block, pen.lang);
+    let normal_font = Font::normal(Color::Ink).bold();
+    let font = if block.tables.is_empty() && block.caption.is_none() {
+        Font::small(Color::Soft)
+    } else if grade != Grade::Good {
+        name = format!("{} {name}", words::grade_sign(grade));
+        Font::small(grade.into()).bold()
+    } else if pen.width(&name, normal_font) > max_width {
+        Font::small(Color::Ink).bold()
+    } else {
+        normal_font
+    };
+    (pen.clipped(&name, font, max_width), font)
+}
+
+/// Draws a row's Region ID, or its number of Regions. A click on it opens the close view.
+fn draw_row_id(pen: &mut Pen<'_>, row: &Row, band: Band, width: f64) {
     if width == 0.0 {
         return;
     }
-    let (region, right) = (row.regions[0], pen.layout.gutter.right());
+    let region = row.regions[0];
+    let right = pen.layout.gutter.right();
     let color = if row.condition == Condition::Broken { Color::Broken } else { Color::Soft };
-    let at = (right - 0.4 * pen.em, band.middle());
-    pen.write(
-        ("row", region.0, 0),
-        &words::row_number(row),
-        at,
-        Font::small(color).bold().at_end(),
-    );
+    let font = Font::small(color).bold().at_end();
+    let position = (right - 0.4 * pen.em, band.middle());
+    pen.write(("row", region.0, 0), &words::row_number(row), position, font);
+
     let area = Area::new(Span { left: right - width, width }, band);
     let label = words::row_in_full(row, pen.lang);
     pen.control(Role::Button, Target::Entity(EntityRef::Region(region)), label, area);
 }
 
-/// The line between neighboring members. It ends at a partition.
-fn line(pen: &mut Pen<'_>, row: &Row, band: Band, is_quiet: bool) {
-    let (y, columns) = (band.middle(), &pen.panel.columns);
-    for pair in row.members.windows(2).filter(|pair| pair[0].column != pair[1].column) {
-        let (left, right) = (&pair[0], &pair[1]);
-        let is_cut =
-            |it: &Member| it.link == Some(LinkFault::Cut) && columns[it.column].partition == 0;
-        if columns[left.column].is_cut_from(&columns[right.column]) {
+/// Joins a row's neighboring replicas with lines, except across a network partition. A line is red
+/// and dotted if the Region takes no writes, a replica is dead, or the link is cut.
+fn draw_row_line(pen: &mut Pen<'_>, row: &Row, band: Band, is_dimmed: bool) {
+    let y = band.middle();
+    let columns = &pen.panel.columns;
+    let opacity = if is_dimmed {
+        0.25
+    } else if row.condition == Condition::Broken {
+        1.0
+    } else {
+        0.45
+    };
+    let is_dead = |member: &Member| member.is_harmful && columns[member.column].is_running;
+
+    for (left, right) in row.members.iter().zip(row.members.iter().skip(1)) {
+        if left.column == right.column || columns[left.column].is_cut_from(&columns[right.column]) {
             continue;
         }
-        let is_dead = |it: &Member| it.is_harmful && columns[it.column].is_running;
-        let paint = if !row.accepts_writes || is_dead(left) || is_dead(right) || is_cut(right) {
+        let is_cut = right.link == Some(LinkFault::Cut) && columns[right.column].partition == 0;
+        let paint = if !row.accepts_writes || is_dead(left) || is_dead(right) || is_cut {
             Paint::line(Color::Broken, Stroke::Dotted)
         } else {
             Paint::line(Color::Dim, Stroke::Thin)
         };
         let name = ("row-line", row.regions[0].0, right.store.0);
-        let item = pen.line(name, (pen.x(left.column), y), (pen.x(right.column), y), paint);
-        item.opacity = if is_quiet {
-            0.25
-        } else if row.condition == Condition::Broken {
-            1.0
-        } else {
-            0.45
-        };
+        let line = pen.line(name, (pen.x(left.column), y), (pen.x(right.column), y), paint);
+        line.opacity = opacity;
     }
 }
 
-/// The symbols of a row. `labeled` holds the kinds that an earlier row has named already.
-fn members(pen: &mut Pen<'_>, row: &Row, band: Band, is_quiet: bool, labeled: &mut Vec<String>) {
-    let (em, region, y) = (pen.em, row.regions[0], band.middle());
-    let narrowest = pen.layout.cards.iter().map(|card| card.width).fold(f64::MAX, f64::min);
-    let radius = (0.4 * band.height).min(0.36 * narrowest).min(1.2 * em);
-    for in_card in row.members.chunk_by(|a, b| a.column == b.column) {
-        let (column, card) = (in_card[0].column, pen.layout.cards[in_card[0].column]);
-        // A fold shows as many members as fit, and among them the one that harms.
-        let radius = radius.min((card.width / (2.2 * in_card.len() as f64)).max(0.42 * em));
-        let most = ((card.width / (2.1 * radius)) as usize).max(1);
-        let mut shown: Vec<&Member> = in_card.iter().collect();
-        if shown.len() > most {
-            shown.order_by_key(|member| (!member.is_harmful, !member.mark.is_silent()));
-            shown.truncate(most);
+/// Draws the symbols of a row's replicas. `used_labels` collects the kinds of symbol that have been
+/// labeled, so that each is explained only once.
+fn draw_replicas(
+    pen: &mut Pen<'_>,
+    row: &Row,
+    band: Band,
+    is_row_dimmed: bool,
+    used_labels: &mut Vec<String>,
+) {
+    let em = pen.em;
+    let narrowest_card = pen.layout.cards.iter().map(|card| card.width).fold(f64::MAX, f64::min);
+    let row_radius = (0.4 * band.height).min(0.36 * narrowest_card).min(1.2 * em);
+    for members in row.members.chunk_by(|a, b| a.column == b.column) {
+        let column = &pen.panel.columns[members[0].column];
+        let card = pen.layout.cards[members[0].column];
+        let is_dimmed = is_row_dimmed || column.is_dimmed;
+
+        // In a card of several stores, the symbols shrink and stand side by side.
+        let radius = row_radius.min((card.width / (2.2 * members.len() as f64)).max(0.42 * em));
+        let shown = members_that_fit(members, card.width, radius);
+        let slot_width = card.width / shown.len() as f64;
+        for (index, member) in shown.iter().enumerate() {
+            let slots_from_middle = index as f64 - (shown.len() - 1) as f64 / 2.0;
+            let center = (card.middle() + slots_from_middle * 2.05 * radius, band.middle());
+            draw_symbol(pen, row, member, center, radius, is_dimmed);
+
+            let click_width = slot_width.min(3.0 * radius).max(slot_width.min(MIN_CONTROL_PX));
+            let area = Area::around(center, click_width, band.height);
+            let target = Target::Entity(EntityRef::Peer(row.regions[0], member.store));
+            let label = words::member(row, member, pen.lang);
+            pen.control(Role::Replica(member.mark), target, label, area);
         }
-        let is_dimmed = is_quiet || pen.panel.columns[column].is_dimmed;
-        for (at, member) in shown.iter().enumerate() {
-            let x = card.middle() + (at as f64 - (shown.len() - 1) as f64 / 2.0) * 2.05 * radius;
-            let is_kept = member.is_harmful || member.is_candidate;
-            let opacity = if is_dimmed && !is_kept { DIMMED } else { 1.0 };
-            if opacity < 1.0 && pen.panel.columns[column].is_running {
-                // The row's line would show through a dimmed symbol.
-                let name = ("mask", region.0, member.store.0);
-                pen.glyph(
-                    name,
-                    Glyph::Circle,
-                    (x, y),
-                    if member.mark.leads() { radius } else { 0.72 * radius },
-                    Paint::fill(Color::Paper),
-                );
-            }
-            marks::draw(pen, region.0, member, (x, y), radius, opacity);
-            let width = card.width / shown.len() as f64;
-            let area =
-                Area::around((x, y), width.min(3.0 * radius).max(width.min(24.0)), band.height);
-            let target = Target::Entity(EntityRef::Peer(region, member.store));
-            pen.control(
-                Role::Replica(member.mark),
-                target,
-                words::member(row, member, pen.lang),
-                area,
-            );
-        }
-        if let ([member], true) = (&shown[..], pen.panel.columns[column].is_running) {
+
+        // A lone symbol has room beside it for its log or a label.
+        if let [member] = shown[..]
+            && column.is_running
+        {
             if pen.picture.scene.layers.has(Layer::Logs) {
-                small_stack(pen, row, member, band, radius);
+                draw_small_stack(pen, row, member, band, radius);
             } else if !is_dimmed || member.is_harmful {
-                label(pen, row, member, band, radius, labeled);
+                label_once(pen, row, member, band, radius, used_labels);
             }
         }
     }
+
+    // A dotted circle marks a replica that the exercise wants changed.
     for column in &row.wanted {
-        let (name, paint) =
-            (("wanted", region.0, *column as u64), Paint::line(Color::Ink, Stroke::Dotted));
-        pen.glyph(name, Glyph::Circle, (pen.x(*column), y), 1.22 * radius, paint);
+        let name = ("wanted", row.regions[0].0, *column as u64);
+        let paint = Paint::line(Color::Ink, Stroke::Dotted);
+        pen.glyph(name, Glyph::Circle, (pen.x(*column), band.middle()), 1.22 * row_radius, paint);
     }
 }
 
-/// Names a kind of symbol where it first appears, if there is room. So no legend is needed.
-fn label(
+/// As many of `members` as fit side by side into a card, preferring those that have a problem.
+fn members_that_fit(members: &[Member], card_width: f64, radius: f64) -> Vec<&Member> {
+    let max_count = ((card_width / (2.1 * radius)) as usize).max(1);
+    let mut shown: Vec<&Member> = members.iter().collect();
+    if shown.len() > max_count {
+        shown.order_by_key(|member| (!member.is_harmful, !member.mark.is_silent()));
+        shown.truncate(max_count);
+    }
+    shown
+}
+
+/// Draws a replica's symbol. One that harms its Region or stands for election is never dimmed.
+fn draw_symbol(
+    pen: &mut Pen<'_>,
+    row: &Row,
+    member: &Member,
+    center: Point,
+    radius: f64,
+    is_dimmed: bool,
+) {
+    let region = row.regions[0].0;
+    let is_dimmed = is_dimmed && !member.is_harmful && !member.is_candidate;
+    if is_dimmed && pen.panel.columns[member.column].is_running {
+        // Mask the row's line, which would show through the translucent symbol.
+        let name = ("mask", region, member.store.0);
+        let mask_radius = if member.mark.leads() { radius } else { 0.72 * radius };
+        pen.glyph(name, Glyph::Circle, center, mask_radius, Paint::fill(Color::Paper));
+    }
+    marks::draw(pen, region, member, center, radius, if is_dimmed { DIMMED } else { 1.0 });
+}
+
+/// Labels a kind of symbol the first time that there is room for it, so that the picture needs no
+/// legend. `used_labels` holds the kinds that are labeled already.
+fn label_once(
     pen: &mut Pen<'_>,
     row: &Row,
     member: &Member,
     band: Band,
     radius: f64,
-    labeled: &mut Vec<String>,
+    used_labels: &mut Vec<String>,
 ) {
-    let (em, card) = (pen.em, pen.layout.cards[member.column]);
-    let is_plain =
+    let lang = pen.lang;
+    let is_ordinary =
         matches!(member.mark, Mark::Leader | Mark::Follower | Mark::Leaderless | Mark::Learner)
             && !member.is_candidate;
-    let wordings = if is_plain && pen.picture.is_of_files && !member.is_learner {
-        // Files do not tell which voter leads now.
-        vec![pen.lang.text("picture-voter").to_owned()]
+    let wordings = if is_ordinary && pen.picture.is_of_files && !member.is_learner {
+        // A real cluster's files do not tell which voter leads now.
+        vec![lang.text("picture-voter").to_owned()]
     } else if member.mark == Mark::Follower && member.leads > 0 {
-        let (lang, count) = (pen.lang, member.leads);
+        let count = member.leads;
         vec![text!(lang, "picture-leads", count), text!(lang, "picture-leads-short", count)]
     } else {
-        words::role(member, false, pen.lang)
+        words::role(member, false, lang)
     };
-    // Numbers differ from card to card, but one label explains the symbol.
+
+    // Labels that differ only in a number explain the same symbol.
     let kind = wordings[0].replace(char::is_numeric, "");
-    if labeled.contains(&kind) || is_plain && pen.is_contrast() {
+    if used_labels.contains(&kind) || (is_ordinary && pen.is_contrast()) {
         return;
     }
     let color = marks::color(pen, member);
-    let font = if is_plain { Font::small(Color::Soft) } else { Font::small(color).bold() };
-    let (name, beside) =
-        ((row.regions[0].0, member.store.0), card.width / 2.0 - radius - 0.45 * em);
+    let font = if is_ordinary { Font::small(Color::Soft) } else { Font::small(color).bold() };
+    if draw_symbol_label(pen, row, member, band, radius, &wordings, font) {
+        used_labels.push(kind);
+    }
+}
+
+/// Draws a label to the right of a replica's symbol, or else below it. Returns whether it fits.
+fn draw_symbol_label(
+    pen: &mut Pen<'_>,
+    row: &Row,
+    member: &Member,
+    band: Band,
+    radius: f64,
+    wordings: &[String],
+    font: Font,
+) -> bool {
+    let em = pen.em;
+    let card = pen.layout.cards[member.column];
+    let name = |part| (part, row.regions[0].0, member.store.0);
+
+    let width_beside = card.width / 2.0 - radius - 0.45 * em;
+    if let Some(text) = pen.fitting(wordings, font, width_beside) {
+        // A background hides the row's line behind the text.
+        let left = card.middle() + radius + 0.3 * em;
+        let width = pen.width(text, font) + 0.3 * em;
+        let background = Area::around((left + width / 2.0 - 0.2 * em, band.middle()), width, em);
+        pen.rect(name("label-ground"), Depth::Mark, background, 0.0, Paint::fill(Color::Paper));
+        pen.write(name("label"), text, (left, band.middle()), font.at_start());
+        return true;
+    }
+
     // Below its symbol, a label keeps well clear of the next row, or it would seem to name that.
-    let mut rows = bands(pen.panel, em).into_iter().flat_map(|(_, rows)| rows);
-    let floor = match rows.find(|next| next.top > band.middle()) {
+    let mut row_bands = bands(pen.panel, em).into_iter().flat_map(|(_, rows)| rows);
+    let max_bottom = match row_bands.find(|next| next.top > band.middle()) {
         Some(next) => next.middle() - radius - 0.8 * em,
         None => pen.layout.body.bottom(),
     };
-    let below = band.middle() + radius + 0.55 * em;
-    if let Some(words) = pen.fitting(&wordings, font, beside) {
-        let at = (card.middle() + radius + 0.3 * em, band.middle());
-        let width = pen.width(words, font) + 0.3 * em;
-        let ground = Area::around((at.0 + width / 2.0 - 0.2 * em, at.1), width, em);
-        pen.rect(
-            ("label-ground", name.0, name.1),
-            Depth::Mark,
-            ground,
-            0.0,
-            Paint::fill(Color::Paper),
-        );
-        pen.write(("label", name.0, name.1), words, at, font.at_start());
-    } else if below + 0.45 * em > floor
-        || !pen.write_fitting(
-            ("label", name.0, name.1),
-            &wordings,
-            (card.middle(), below),
-            font,
-            card.width,
-        )
-    {
-        return;
+    let y = band.middle() + radius + 0.55 * em;
+    if y + 0.45 * em > max_bottom {
+        return false;
     }
-    labeled.push(kind);
+    pen.write_fitting(name("label"), wordings, (card.middle(), y), font, card.width)
 }
 
-/// The last four entries of a replica's log, beside its symbol.
-fn small_stack(pen: &mut Pen<'_>, row: &Row, member: &Member, band: Band, radius: f64) {
-    let (Some(log), card) = (member.log, pen.layout.cards[member.column]) else { return };
-    let running = row.members.iter().filter(|it| !it.mark.is_silent());
-    let top = running.filter_map(|it| Some(it.log?.last)).max().unwrap_or(0);
+/// Draws the Region's last four log entries beside a replica's symbol, as small blocks. Those that
+/// the replica lacks are hollow.
+fn draw_small_stack(pen: &mut Pen<'_>, row: &Row, member: &Member, band: Band, radius: f64) {
+    let Some(log) = member.log else { return };
+    let card = pen.layout.cards[member.column];
     let width = (card.width / 2.0 - radius - 0.5 * pen.em).min(2.0 * pen.em);
     if width < 0.3 * pen.em || member.mark == Mark::Dead {
         return;
     }
+
+    let live = row.members.iter().filter(|other| !other.mark.is_silent());
+    let top_index = live.filter_map(|other| Some(other.log?.last)).max().unwrap_or(0);
     let x = card.middle() + radius + 0.25 * pen.em + width / 2.0;
     for below_top in 0..4 {
         let y = band.middle() + (below_top as f64 - 1.5) * 0.5 * radius;
-        let paint = if log.last + below_top < top {
+        let is_missing = log.last + below_top < top_index;
+        let paint = if is_missing {
             Paint::line(Color::Warn, Stroke::Thin).over(Color::Paper)
         } else {
             Paint::fill(marks::engine_color(member.engine))

@@ -1,4 +1,9 @@
-//! Zones and stores: their cards, names, switches, faults and disks, and the tears of a partition.
+//! Draws the zones and the stores' *cards*, with their names, power switches, fault badges and
+//! disks, and the zigzag of a network partition.
+//!
+//! A `Column` is the content of a card: one store, several merged ones, or a *lost zone*, a whole
+//! zone of stopped stores. *Wordings* are alternative texts, longest first. Lengths are multiples
+//! of `em`, the text size.
 
 use text::text;
 use view::EntityRef;
@@ -7,222 +12,272 @@ use view::scene::Layer;
 use view::state::cluster_view::Space;
 
 use super::item::{Area, Color, Depth, Glyph, Paint, Point, Role, Shape, Stroke};
-use super::pen::{Font, Pen, runs};
+use super::pen::{BOX_ROUNDING, Font, MIN_CONTROL_PX, Pen, runs};
 use super::words;
 
+/// Draws all zones, and on them the cards.
 pub(super) fn draw(pen: &mut Pen<'_>) {
-    let mut dark_zones = vec![false; pen.panel.columns.len()];
-    if pen.layout.zone_padding > 0.0 {
+    let mut is_in_stopped_zone = vec![false; pen.panel.columns.len()];
+    let shows_zones = pen.layout.zone_padding > 0.0;
+    if shows_zones {
         for (first, last) in runs(&pen.panel.columns, |column| column.zone.clone()) {
-            dark_zones[first..=last].fill(zone(pen, first, last));
+            let is_stopped = draw_zone(pen, first, last);
+            is_in_stopped_zone[first..=last].fill(is_stopped);
         }
     }
-    for (at, column, span) in pen.cards() {
-        card(pen, column, span, dark_zones[at]);
+
+    for (index, column, card) in pen.cards() {
+        draw_card(pen, column, card, is_in_stopped_zone[index]);
         if column.is_lost_zone {
-            lost_zone(pen, column, span);
+            draw_lost_zone(pen, column, card);
         } else {
-            name(pen, at, span);
-            disk(pen, at, span);
-            counts(pen, at, span);
+            draw_name_and_switch(pen, index, card);
+            draw_disk(pen, index, card);
+            draw_counts(pen, index, card);
         }
-        sign(pen, at, span);
+        draw_fault_badge(pen, column, card);
     }
-    tears(pen);
+    draw_partitions(pen);
 }
 
-/// The key of a card. A fold has that of its first store, so that this card grows into the fold.
+/// The ID in the keys of a card's items. A merged card has that of its first store, so that the
+/// store's own card is animated into it.
 fn id(column: &Column) -> u64 {
     column.stores[0].0
 }
 
-/// Draws the ground and name of a zone. Returns whether it has gone dark.
-fn zone(pen: &mut Pen<'_>, first: usize, last: usize) -> bool {
-    let (layout, columns) = (pen.layout, &pen.panel.columns[first..=last]);
+/// Draws the background and the name of the zone of the columns `first..=last`. Returns whether it
+/// was drawn dark, because all its stores are stopped.
+fn draw_zone(pen: &mut Pen<'_>, first: usize, last: usize) -> bool {
+    let Pen { em, layout, .. } = *pen;
+    let columns = &pen.panel.columns[first..=last];
     if columns[0].zone.is_empty() || columns[0].is_lost_zone {
         return false;
     }
+
     let cards = layout.cards[first].through(layout.cards[last]);
     let padding = layout.zone_padding;
     let span = Span { left: cards.left - padding, width: cards.width + 2.0 * padding };
-    // In a close view the arcs between the replicas lie within the zones.
+    // In the close view of a Region, the zone extends upwards to contain the arcs between replicas.
     let top = if pen.panel.opened.is_some() && !pen.is_contrast() {
-        layout.lane.top + 0.4 * pen.em
+        layout.lane.top + 0.4 * em
     } else {
-        layout.body.top - padding.min(0.3 * pen.em)
+        layout.body.top - padding.min(0.3 * em)
     };
-    let band = Band { top, height: layout.zones.bottom() - top };
-    let is_dark = columns.iter().all(|column| !column.is_running);
-    let (ground, ink) =
-        if is_dark { (Color::Dark, Color::OnDark) } else { (Color::Sunk, Color::Soft) };
-    let key = id(&columns[0]);
-    pen.rect(("zone", key, 0), Depth::Zone, Area::new(span, band), 0.9, Paint::fill(ground));
+    let area = Area::new(span, Band { top, height: layout.zones.bottom() - top });
+    let is_stopped = columns.iter().all(|column| !column.is_running);
+    let (background, text_color) =
+        if is_stopped { (Color::Dark, Color::OnDark) } else { (Color::Sunk, Color::Soft) };
+    let zone_id = id(&columns[0]);
+    pen.rect(("zone", zone_id, 0), Depth::Zone, area, 0.9, Paint::fill(background));
 
-    let (name, font) = (&columns[0].zone, Font::small(ink).bold().at_start());
-    let says_zone = pen.picture.is_of_files && name.to_lowercase().starts_with("zone");
-    let full = if says_zone { name.clone() } else { text!(pen.lang, "picture-zone", name) };
-    let wordings = [full.clone(), pen.clipped(name, font, cards.width)];
-    let at = (cards.left + (0.35 * pen.em).min(0.03 * cards.width), layout.zones.middle());
-    pen.write_fitting(("zone-name", key, 0), &wordings, at, font, cards.width);
+    // A real cluster's "zone-a" is not turned into "Zone zone-a".
+    let name = &columns[0].zone;
+    let has_prefix = pen.picture.is_of_files && name.to_lowercase().starts_with("zone");
+    let full_name = if has_prefix { name.clone() } else { text!(pen.lang, "picture-zone", name) };
+    let font = Font::small(text_color).bold().at_start();
+    let wordings = [full_name.clone(), pen.clipped(name, font, cards.width)];
+    let position = (cards.left + (0.35 * em).min(0.03 * cards.width), layout.zones.middle());
+    pen.write_fitting(("zone-name", zone_id, 0), &wordings, position, font, cards.width);
+
+    // If the zone is one merged card, that card already has a control for these stores.
     let stores: Vec<_> = columns.iter().flat_map(|column| column.stores.clone()).collect();
-    // A zone that is one card already has that card's control.
     if columns.len() > 1 || stores.len() == 1 {
-        pen.control(Role::Button, Target::Stores(stores), full, Area::new(span, layout.zones));
+        pen.control(Role::Button, Target::Stores(stores), full_name, Area::new(span, layout.zones));
     }
-    is_dark
+    is_stopped
 }
 
-fn card(pen: &mut Pen<'_>, column: &Column, span: Span, is_in_dark_zone: bool) {
-    let is_named = !pen.picture.scene.stores.is_empty() && !column.is_dimmed;
+/// Draws a card's box: dark if stopped, red if cut off, and bold if the scene singles it out.
+fn draw_card(pen: &mut Pen<'_>, column: &Column, card: Span, is_in_stopped_zone: bool) {
+    let is_in_focus = !pen.picture.scene.stores.is_empty() && !column.is_dimmed;
     let has_dimmed = pen.panel.columns.iter().any(|other| other.is_dimmed && other.is_running);
-    let paint = if is_in_dark_zone {
+    let paint = if is_in_stopped_zone {
         Paint::line(Color::Dim, Stroke::Dashed).over(Color::Dark)
     } else if !column.is_running {
         Paint::fill(Color::Dark)
     } else if column.signs.contains(&Sign::CutOff) {
         Paint::line(Color::Broken, Stroke::Thick).over(Color::Paper)
-    } else if is_named && has_dimmed {
+    } else if is_in_focus && has_dimmed {
         Paint::line(Color::Ink, Stroke::Thick).over(Color::Paper)
     } else {
         Paint::line(Color::Line, Stroke::Thin).over(Color::Paper)
     };
-    let area = Area::new(span, pen.layout.card_band());
-    pen.rect(("card", id(column), 0), Depth::Card, area, 0.65, paint);
+    let area = Area::new(card, pen.layout.card_band());
+    pen.rect(("card", id(column), 0), Depth::Card, area, BOX_ROUNDING, paint);
 }
 
-/// A folded zone has its name, and one switch for all its stores.
-fn lost_zone(pen: &mut Pen<'_>, column: &Column, span: Span) {
-    let (em, layout) = (pen.em, pen.layout);
+/// Draws the name of a lost zone into its card, and one switch for all its stores.
+fn draw_lost_zone(pen: &mut Pen<'_>, column: &Column, card: Span) {
+    let Pen { em, layout, .. } = *pen;
     let font = Font::small(Color::OnDark).bold();
-    let is_off = words::can_return(column);
-    let state = pen.lang.text(if is_off { "picture-zone-off" } else { "picture-zone-lost" });
-    let name = pen.clipped(&column.zone, font, span.width - 0.2 * em);
+    let name = pen.clipped(&column.zone, font, card.width - 0.2 * em);
+    let name_item = ("zone-name", id(column), 0);
+    let x = card.middle();
     let switch_y = layout.names.bottom() - (0.5 * layout.names.height).min(1.2 * em);
-    // Rows have their marks in the body, so the name stays below them.
+
+    // If no rows of Regions cross the card, its middle is free for the name and the state.
     if pen.panel.blocks.is_empty() {
+        let key = if words::can_return(column) { "picture-zone-off" } else { "picture-zone-lost" };
         let y = layout.body.through(layout.caches).middle();
-        pen.write(("zone-name", id(column), 0), &name, (span.middle(), y - 0.6 * em), font);
-        pen.write(("zone-state", id(column), 0), state, (span.middle(), y + 0.6 * em), font);
-        switch(pen, column, (span.middle(), switch_y), span);
-    } else if layout.name_layout == NameLayout::Beside {
-        let (name_x, switch_x) = (span.left + 0.28 * span.width, span.left + 0.72 * span.width);
-        if pen.width(&name, font) <= 0.45 * span.width {
-            pen.write(("zone-name", id(column), 0), &name, (name_x, switch_y), font);
-            switch(
-                pen,
-                column,
-                (switch_x, switch_y),
-                Span { left: span.middle(), width: span.width / 2.0 },
-            );
-        } else {
-            pen.write(("zone-name", id(column), 0), &name, (span.middle(), layout.names.top), font);
-            switch(pen, column, (span.middle(), switch_y + 0.1 * em), span);
-        }
-    } else {
+        pen.write(name_item, &name, (x, y - 0.6 * em), font);
+        pen.write(("zone-state", id(column), 0), pen.lang.text(key), (x, y + 0.6 * em), font);
+        draw_switch(pen, column, (x, switch_y), card);
+    } else if layout.name_layout != NameLayout::Beside {
         let y = layout.names.bottom() - 0.85 * em;
-        pen.write(("zone-name", id(column), 0), &name, (span.middle(), y - 1.2 * em), font);
-        switch(pen, column, (span.middle(), y), span);
+        pen.write(name_item, &name, (x, y - 1.2 * em), font);
+        draw_switch(pen, column, (x, y), card);
+    } else if pen.width(&name, font) <= 0.45 * card.width {
+        // The name takes the left half of the line, and the switch the right.
+        let right_half = Span { left: x, width: card.width / 2.0 };
+        pen.write(name_item, &name, (card.left + 0.28 * card.width, switch_y), font);
+        draw_switch(pen, column, (card.left + 0.72 * card.width, switch_y), right_half);
+    } else {
+        // The name is too long to share the line, so it goes just above.
+        pen.write(name_item, &name, (x, layout.names.top), font);
+        draw_switch(pen, column, (x, switch_y + 0.1 * em), card);
     }
 }
 
-fn name(pen: &mut Pen<'_>, at: usize, span: Span) {
-    let (em, layout, column) = (pen.em, pen.layout, &pen.panel.columns[at]);
-    let ink = pen.on_card(at, if column.is_dimmed { Color::Soft } else { Color::Ink });
-    let (font, key, names) = (Font::normal(ink).bold(), id(column), layout.names);
+/// Draws a store's name and its power switch at the bottom of its card.
+fn draw_name_and_switch(pen: &mut Pen<'_>, column_index: usize, card: Span) {
+    let column = &pen.panel.columns[column_index];
+
+    // A real cluster's cards can be taller than the window, so the name is repeated on top.
+    if pen.picture.is_of_files {
+        let wordings = [column.name(), column.number()];
+        let position = (card.middle(), pen.layout.body.top - 0.9 * pen.em);
+        let font = Font::small(Color::Ink).bold();
+        pen.write_fitting(("name", id(column), 1), &wordings, position, font, card.width);
+    }
+
+    let color = text_color(pen, column_index);
+    if pen.layout.name_layout == NameLayout::Beside {
+        draw_name_beside_switch(pen, column, card, color);
+    } else {
+        draw_name_above_switch(pen, column, card, color);
+    }
+}
+
+/// The color of ordinary text on a card.
+fn text_color(pen: &Pen<'_>, column_index: usize) -> Color {
+    let is_dimmed = pen.panel.columns[column_index].is_dimmed;
+    pen.on_card(column_index, if is_dimmed { Color::Soft } else { Color::Ink })
+}
+
+/// Draws one line in a wide card: the name on the left, and the switch on the right.
+fn draw_name_beside_switch(pen: &mut Pen<'_>, column: &Column, card: Span, color: Color) {
+    let em = pen.em;
+    let band = pen.layout.names;
+    let font = Font::normal(color).bold();
+    let name = column.name();
+    let margin = ((card.width - pen.width(&name, font) - 2.3 * em) / 2.0).min(0.7 * em);
+    let switch_span = Span { left: card.right() - margin - 2.2 * em, width: 2.2 * em + margin };
+    let name_span = Span { left: card.left, width: switch_span.left - card.left };
+
+    pen.write(("name", id(column), 0), &name, (card.left + margin, band.middle()), font.at_start());
+    add_store_button(pen, column, Area::new(name_span, band));
+    draw_switch(pen, column, (switch_span.left + 1.15 * em, band.middle()), switch_span);
+}
+
+/// Draws the switch on the last line of a narrow card, and above it as much of the name as fits.
+fn draw_name_above_switch(pen: &mut Pen<'_>, column: &Column, card: Span, color: Color) {
+    let em = pen.em;
+    let band = pen.layout.names;
+    let x = card.middle();
+    let switch_y = band.bottom() - 0.85 * em;
+    let y = switch_y - 1.2 * em;
+    let max_width = card.width - 0.1 * em;
+    let name_item = ("name", id(column), 0);
+    let normal = Font::normal(color).bold();
+    let small = Font::small(color).bold();
+    let number = pen.clipped(&column.number(), small, max_width);
+
+    if pen.layout.name_layout == NameLayout::Stacked {
+        // The engine and the store's number get a line each.
+        let engine = [column.engine.map_or("", |engine| engine.name())];
+        let above = (x, y - 1.1 * em);
+        pen.write_fitting(("engine", id(column), 0), &engine, above, Font::small(color), max_width);
+        pen.write(name_item, &number, (x, y), small);
+    } else if !pen.write_fitting(name_item, &[column.name()], (x, y), normal, max_width) {
+        let wordings = [column.name(), number];
+        pen.write_fitting(name_item, &wordings, (x, y), small, max_width.max(1.5 * em));
+    }
+
+    let name_band = Band { top: band.top, height: y + 0.55 * em - band.top };
+    add_store_button(pen, column, Area::new(card, name_band));
+    draw_switch(pen, column, (x, switch_y), card);
+}
+
+/// Makes a click on `area` select the card's store or stores.
+fn add_store_button(pen: &mut Pen<'_>, column: &Column, area: Area) {
     let target = match column.stores[..] {
         [store] => Target::Entity(EntityRef::Store(store)),
         _ => Target::Stores(column.stores.clone()),
     };
-    let label = words::store_in_full(column, pen.lang);
-    // The tables of a real cluster can make its cards higher than the window.
-    if pen.picture.is_of_files {
-        let (wordings, top) = ([column.name(), column.number()], layout.body.top - 0.9 * em);
-        let font = Font::small(Color::Ink).bold();
-        pen.write_fitting(("name", key, 1), &wordings, (span.middle(), top), font, span.width);
-    }
-    if layout.name_layout == NameLayout::Beside {
-        let margin =
-            ((span.width - pen.width(&column.name(), font) - 2.3 * em) / 2.0).min(0.7 * em);
-        let switch_span = Span { left: span.right() - margin - 2.2 * em, width: 2.2 * em + margin };
-        pen.write(
-            ("name", key, 0),
-            &column.name(),
-            (span.left + margin, names.middle()),
-            font.at_start(),
-        );
-        let own = Span { left: span.left, width: switch_span.left - span.left };
-        pen.control(Role::Button, target, label, Area::new(own, names));
-        switch(pen, column, (switch_span.left + 1.15 * em, names.middle()), switch_span);
-        return;
-    }
-
-    // The switch has the last line. Above it stands as much of the name as fits.
-    let (x, switch_y, room) = (span.middle(), names.bottom() - 0.85 * em, span.width - 0.1 * em);
-    let small = Font::small(ink).bold();
-    let y = switch_y - 1.2 * em;
-    if layout.name_layout == NameLayout::Stacked {
-        let engine = [column.engine.map_or("", |engine| engine.name())];
-        pen.write_fitting(("engine", key, 0), &engine, (x, y - 1.1 * em), Font::small(ink), room);
-        pen.write(("name", key, 0), &pen.clipped(&column.number(), small, room), (x, y), small);
-    } else if !pen.write_fitting(("name", key, 0), &[column.name()], (x, y), font, room) {
-        let wordings = [column.name(), pen.clipped(&column.number(), small, room)];
-        pen.write_fitting(("name", key, 0), &wordings, (x, y), small, f64::max(room, 1.5 * em));
-    }
-    let own = Band { top: names.top, height: y + 0.55 * em - names.top };
-    pen.control(Role::Button, target, label, Area::new(span, own));
-    switch(pen, column, (x, switch_y), span);
+    pen.control(Role::Button, target, words::store_in_full(column, pen.lang), area);
 }
 
-/// The switch of a card. Its control is as wide as `reach`, so that a finger can hit it.
-fn switch(pen: &mut Pen<'_>, column: &Column, (x, y): Point, reach: Span) {
+/// Draws a card's power switch. All of `click_span` is clickable, so that a finger can hit it.
+fn draw_switch(pen: &mut Pen<'_>, column: &Column, (x, y): Point, click_span: Span) {
+    // A store that a real cluster has removed cannot be switched on again.
     if pen.picture.is_of_files && !words::can_return(column) {
         return;
     }
-    let (em, key) = (pen.em, id(column));
-    let (width, height) = ((2.1 * em).min(0.86 * reach.width), 1.1 * em);
+
+    let em = pen.em;
+    let width = (2.1 * em).min(0.86 * click_span.width);
+    let height = 1.1 * em;
     let travel = (width - height) / 2.0;
-    let (track, knob, knob_x) = if column.is_running {
+    let (track_paint, knob_color, knob_x) = if column.is_running {
         (Paint::fill(Color::Soft), Color::Paper, x + travel)
     } else {
         (Paint::line(Color::OnDark, Stroke::Thin).over(Color::Dark), Color::OnDark, x - travel)
     };
-    pen.rect(("switch", key, 0), Depth::Line, Area::around((x, y), width, height), 1.0, track);
-    pen.glyph(("knob", key, 0), Glyph::Circle, (knob_x, y), 0.38 * height, Paint::fill(knob));
+    let track = Area::around((x, y), width, height);
+    pen.rect(("switch", id(column), 0), Depth::Line, track, 1.0, track_paint);
+    let knob_paint = Paint::fill(knob_color);
+    pen.glyph(("knob", id(column), 0), Glyph::Circle, (knob_x, y), 0.38 * height, knob_paint);
+
     let label = if column.is_lost_zone {
         text!(pen.lang, "picture-zone", name = column.zone)
     } else {
         column.name()
     };
-    let band = Band { top: y - 0.65 * em, height: (1.5 * em).max(24.0) };
+    let band = Band { top: y - 0.65 * em, height: (1.5 * em).max(MIN_CONTROL_PX) };
     let target = Target::Switch(column.stores.clone());
-    pen.control(Role::Switch(column.is_running), target, label, Area::new(reach, band));
+    pen.control(Role::Switch(column.is_running), target, label, Area::new(click_span, band));
 }
 
-/// The worst fault of a store, and the count of its others.
-fn sign(pen: &mut Pen<'_>, at: usize, span: Span) {
-    let column = &pen.panel.columns[at];
-    let Some(worst) = column.signs.first() else { return };
+/// Draws a badge with a store's worst fault, followed by "+2" if it has two more.
+fn draw_fault_badge(pen: &mut Pen<'_>, column: &Column, card: Span) {
+    let Some((worst, others)) = column.signs.split_first() else { return };
+    let mut wordings = words::sign(*worst, pen.lang);
+    if !others.is_empty() {
+        // The count is the last thing to be dropped for lack of room.
+        let with_count = wordings.iter().map(|text| format!("{text} +{}", others.len()));
+        wordings = with_count.chain(wordings.last().cloned()).collect();
+    }
+
+    let em = pen.em;
     let color = Color::from(worst.grade());
     let font = Font::small(color).bold();
-    let mut wordings = words::sign(*worst, pen.lang);
-    if column.signs.len() > 1 {
-        let counted = wordings.iter().map(|it| format!("{it} +{}", column.signs.len() - 1));
-        wordings = counted.chain(wordings.last().cloned()).collect();
-    }
-    let room = span.width - 0.35 * pen.em;
-    let words = pen.fitting(&wordings, font, room).unwrap_or("!");
-    let center = (span.middle(), pen.layout.signs.middle());
-    let width = (pen.width(words, font) + 0.9 * pen.em).min(span.width - 0.2 * pen.em);
-    let area = Area::around(center, width, 1.25 * pen.em);
+    let text = pen.fitting(&wordings, font, card.width - 0.35 * em).unwrap_or("!");
+    let center = (card.middle(), pen.layout.signs.middle());
+    let width = (pen.width(text, font) + 0.9 * em).min(card.width - 0.2 * em);
+    let area = Area::around(center, width, 1.25 * em);
     pen.rect(("sign", id(column), 0), Depth::Mark, area, 0.35, Paint::fill(color.tint()));
-    pen.write(("sign", id(column), 1), words, center, font);
+    pen.write(("sign", id(column), 1), text, center, font);
+
+    // The badge of a single store's bad links can be clicked.
     if let ([store], Sign::SlowLink(_) | Sign::Unreliable) = (&column.stores[..], worst) {
         pen.control(Role::Button, Target::Link(*store), wordings[0].clone(), area);
     }
 }
 
-fn disk(pen: &mut Pen<'_>, at: usize, span: Span) {
-    let (em, column, band) = (pen.em, &pen.panel.columns[at], pen.layout.disks);
+/// Draws a gauge of how full a store's disk is, with the percentage below it.
+fn draw_disk(pen: &mut Pen<'_>, column_index: usize, card: Span) {
+    let column = &pen.panel.columns[column_index];
     if !pen.picture.scene.layers.has(Layer::Disks) || column.signs.contains(&Sign::DiskLost) {
         return;
     }
@@ -231,74 +286,69 @@ fn disk(pen: &mut Pen<'_>, at: usize, span: Span) {
         Space::Low => Color::Warn,
         Space::Full => Color::Broken,
     };
-    let (key, percent, color) = (id(column), column.disk_percent, pen.on_card(at, color));
-    let track = Area::around((span.middle(), band.top + 0.3 * em), 0.8 * span.width, 0.4 * em);
-    let used = Span { width: track.span.width * percent.min(100) as f64 / 100.0, ..track.span };
-    pen.rect(("disk", key, 0), Depth::Line, track, 0.2, Paint::fill(Color::Line));
-    pen.rect(("disk", key, 1), Depth::Mark, Area::new(used, track.band), 0.2, Paint::fill(color));
+    let color = pen.on_card(column_index, color);
+
+    let em = pen.em;
+    let band = pen.layout.disks;
+    let percent = column.disk_percent;
+    let track = Area::around((card.middle(), band.top + 0.3 * em), 0.8 * card.width, 0.4 * em);
+    let used_width = track.span.width * percent.min(100) as f64 / 100.0;
+    let used = Area::new(Span { width: used_width, ..track.span }, track.band);
+    pen.rect(("disk", id(column), 0), Depth::Line, track, 0.2, Paint::fill(Color::Line));
+    pen.rect(("disk", id(column), 1), Depth::Mark, used, 0.2, Paint::fill(color));
+
     let wordings = [text!(pen.lang, "picture-disk", percent), format!("{percent}%")];
     let font =
         if column.space == Space::Enough { Font::small(color) } else { Font::small(color).bold() };
-    let y = f64::midpoint(track.band.bottom(), band.bottom());
-    pen.write_fitting(("disk", key, 2), &wordings, (span.middle(), y), font, span.width + 0.2 * em);
+    let below = (card.middle(), f64::midpoint(track.band.bottom(), band.bottom()));
+    pen.write_fitting(("disk", id(column), 2), &wordings, below, font, card.width + 0.2 * em);
 }
 
-/// The replicas and the leaders of a card. Narrow cards have the numbers alone, and the gutter
-/// names them.
-fn counts(pen: &mut Pen<'_>, at: usize, span: Span) {
-    let (layout, lang, column) = (pen.layout, pen.lang, &pen.panel.columns[at]);
+/// Draws a card's numbers of replicas and leaders. Narrow cards have bare numbers, which a heading
+/// in the left margin explains.
+fn draw_counts(pen: &mut Pen<'_>, column_index: usize, card: Span) {
+    let Pen { em, layout, lang, .. } = *pen;
     if layout.counts.height == 0.0 {
         return;
     }
-    let has_words = layout.cards.iter().all(|card| card.width > 6.2 * pen.em);
+    let Column { replicas, leaders, .. } = pen.panel.columns[column_index];
     let lines = [
-        (
-            column.replicas,
-            text!(lang, "picture-replicas", count = column.replicas),
-            "picture-all-replicas",
-        ),
-        (
-            column.leaders,
-            text!(lang, "picture-leaders", count = column.leaders),
-            "picture-all-leaders",
-        ),
+        (replicas, text!(lang, "picture-replicas", count = replicas), "picture-all-replicas"),
+        (leaders, text!(lang, "picture-leaders", count = leaders), "picture-all-leaders"),
     ];
-    let font =
-        Font::small(pen.on_card(at, if column.is_dimmed { Color::Soft } else { Color::Ink }));
-    for (line, (count, words, name)) in lines.into_iter().enumerate() {
-        let y = layout.counts.middle() + (line as f64 - 0.5) * Layout::LINE * pen.em;
-        let wordings = [words, count.to_string(), format!("{}k", count / 1_000)];
-        let wordings = &wordings[usize::from(!has_words)..];
-        pen.write_fitting(
-            ("count", id(column), line as u64),
-            wordings,
-            (span.middle(), y),
-            font,
-            span.width,
-        );
-        if !has_words && pen.panel.columns[..at].iter().all(|column| column.is_lost_zone) {
-            let (gutter, font) = (layout.gutter, Font::small(Color::Soft).at_start());
-            pen.write_fitting(
-                ("counts", 0, line as u64),
-                &[lang.text(name)],
-                (gutter.left, y),
-                font,
-                gutter.width,
-            );
+
+    let card_id = id(&pen.panel.columns[column_index]);
+    let font = Font::small(text_color(pen, column_index));
+    let are_cards_wide = layout.cards.iter().all(|card| card.width > 6.2 * em);
+    // The first card that has counts draws the headings.
+    let is_first = pen.panel.columns[..column_index].iter().all(|column| column.is_lost_zone);
+    for (line, (count, with_unit, heading_key)) in lines.into_iter().enumerate() {
+        let y = layout.counts.middle() + (line as f64 - 0.5) * Layout::LINE * em;
+        let wordings = [with_unit, count.to_string(), format!("{}k", count / 1_000)];
+        let wordings = if are_cards_wide { &wordings[..] } else { &wordings[1..] };
+        let name = ("count", card_id, line as u64);
+        pen.write_fitting(name, wordings, (card.middle(), y), font, card.width);
+
+        if !are_cards_wide && is_first {
+            let name = ("counts", 0, line as u64);
+            let heading = [lang.text(heading_key)];
+            let font = Font::small(Color::Soft).at_start();
+            pen.write_fitting(name, &heading, (layout.gutter.left, y), font, layout.gutter.width);
         }
     }
 }
 
-/// A zigzag in each gap between stores that cannot talk to each other.
-fn tears(pen: &mut Pen<'_>) {
-    let (columns, layout) = (&pen.panel.columns, pen.layout);
-    for at in 1..columns.len() {
-        if columns[at - 1].is_cut_from(&columns[at]) {
-            let x = f64::midpoint(layout.cards[at - 1].right(), layout.cards[at].left);
+/// Draws a zigzag in each gap between cards whose stores cannot reach each other.
+fn draw_partitions(pen: &mut Pen<'_>) {
+    let columns = &pen.panel.columns;
+    let layout = pen.layout;
+    for index in 1..columns.len() {
+        if columns[index - 1].is_cut_from(&columns[index]) {
+            let x = f64::midpoint(layout.cards[index - 1].right(), layout.cards[index].left);
             let band = layout.card_band();
             let area = Area::around((x, band.middle()), 0.5 * pen.em, band.height);
             let paint = Paint::line(Color::Broken, Stroke::Thick);
-            pen.add(("tear", id(&columns[at]), 0), Depth::Mark, Shape::Tear(area), paint);
+            pen.add(("tear", id(&columns[index]), 0), Depth::Mark, Shape::Tear(area), paint);
         }
     }
 }

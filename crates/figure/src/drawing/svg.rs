@@ -1,4 +1,5 @@
-//! A drawing as SVG elements.
+//! Renders a drawing as SVG elements with Yew: its items (shapes), and over them its controls
+//! (invisible clickable areas).
 
 use std::f64::consts::TAU;
 use std::rc::Rc;
@@ -13,7 +14,7 @@ use super::item::{Anchor, Area, Control, Glyph, Item, Point, Role, Shape, Stroke
 #[derive(Clone, Properties)]
 pub struct Props {
     pub drawing: Rc<Drawing>,
-    /// Whether its parts are controls. Otherwise it is one image.
+    /// Whether the drawing's controls are rendered. Otherwise it is a single image.
     #[prop_or_default]
     pub interactive: bool,
 }
@@ -50,13 +51,14 @@ impl Component for SceneView {
     }
 }
 
-/// The elements of some items. With their keys, one that comes or goes leaves the others alone.
+/// The items' elements, each with a unique Yew key, so that adding or removing one does not rebuild
+/// the others.
 fn keyed(items: &[Item]) -> impl Iterator<Item = Html> {
-    let mut taken = SortedSet::new();
+    let mut used_keys = SortedSet::new();
     items.iter().map(move |item| {
-        // During a movement several items have one key, such as the pieces of a replica.
-        let mut key = item.key.number() ^ u32::from(item.is_leaving) << 31;
-        while !taken.insert(key) {
+        // During an animation, items can share a key, such as the shards of a replica.
+        let mut key = item.key.number() ^ (u32::from(item.is_leaving) << 31);
+        while !used_keys.insert(key) {
             key = key.wrapping_add(1);
         }
         let mut element = element(item);
@@ -72,28 +74,31 @@ struct ControlsProps {
     controls: Rc<Vec<Control>>,
 }
 
-/// The controls lie over the shapes and do not take part in movements. Their keys keep the focus on
-/// a part while others come and go.
+/// The controls, grouped by cluster. They lie over the shapes, and are not animated. Their keys
+/// keep the focus on a control while others come and go.
 #[yew::component]
 fn Controls(props: &ControlsProps) -> Html {
-    let of_cluster = |controls: &[Control]| {
+    let cluster_group = |controls: &[Control]| {
         let cluster = controls[0].cluster;
         let controls = controls.iter().map(control);
         html! { <g key={cluster} data-world={cluster.to_string()}>{ for controls }</g> }
     };
-    props.controls.chunk_by(|a, b| a.cluster == b.cluster).map(of_cluster).collect()
+    props.controls.chunk_by(|a, b| a.cluster == b.cluster).map(cluster_group).collect()
 }
 
+/// A focusable rectangle with a tooltip. The page finds out what was clicked from `data-target`.
 fn control(control: &Control) -> Html {
-    let (role, checked, mark) = match control.role {
+    let (role, checked, replica_state) = match control.role {
         Role::Button => ("button", None, None),
-        Role::Replica(mark) => ("button", None, Some(mark.name())),
+        Role::Replica(replica_state) => ("button", None, Some(replica_state.name())),
         Role::Switch(is_on) => ("switch", Some(is_on.to_string()), None),
     };
-    let (target, Area { span, band }) = (control.target.to_string(), control.area);
+    let target = control.target.to_string();
+    let Area { span, band } = control.area;
     html! {
         <g key={target.clone()} data-target={target.clone()} {role} aria-checked={checked}
-            data-mark={mark} tabindex={if mark.is_some() { "-1" } else { "0" }}>
+            data-mark={replica_state}
+            tabindex={if replica_state.is_some() { "-1" } else { "0" }}>
             <title>{ control.label.clone() }</title>
             <rect class={classes!("p-hit", control.is_selected.then_some("p-selected"))} rx="6"
                 x={px(span.left)} y={px(band.top)}
@@ -102,9 +107,11 @@ fn control(control: &Control) -> Html {
     }
 }
 
-/// One item. Every shape but text is a path, so that a frame rarely replaces an element.
+/// The SVG element of an item. Every shape but text is a `<path>`, so that an animation frame
+/// rarely has to replace an element.
 pub fn element(item: &Item) -> Html {
-    let mut paint = ["f-", item.paint.fill.map_or("none", |color| color.name())].concat();
+    // The paint becomes CSS classes: `f-` for the fill's color, and `s-` for the stroke's.
+    let mut classes = ["f-", item.paint.fill.map_or("none", |color| color.name())].concat();
     if let Some((color, stroke)) = item.paint.stroke {
         let stroke = match stroke {
             Stroke::Thin => "p-thin",
@@ -112,30 +119,35 @@ pub fn element(item: &Item) -> Html {
             Stroke::Dashed => "p-dashed",
             Stroke::Dotted => "p-dotted",
         };
-        paint.extend([" s-", color.name(), " ", stroke]);
+        classes.extend([" s-", color.name(), " ", stroke]);
     }
     let opacity = (item.opacity < 0.995).then(|| format!("0.{:02}", (item.opacity * 100.0) as u32));
     let Shape::Text(text) = &item.shape else {
-        return html! { <path class={paint} d={outline(&item.shape)} {opacity} /> };
+        return html! { <path class={classes} d={outline(&item.shape)} {opacity} /> };
     };
+
     let anchor = match text.anchor {
         Anchor::Start => None,
         Anchor::Middle => Some("middle"),
         Anchor::End => Some("end"),
     };
+    let (x, middle_y) = text.at;
+    let baseline = middle_y + 0.35 * text.size;
     html! {
-        <text class={paint} x={px(text.at.0)} y={px(text.at.1 + 0.35 * text.size)} {opacity}
+        <text class={classes} x={px(x)} y={px(baseline)} {opacity}
             font-size={px(text.size)} font-weight={text.is_bold.then_some("600")}
             text-anchor={anchor}>{ text.words.clone() }</text>
     }
 }
 
-/// The path data of a shape.
+/// The `d` attribute of a shape's `<path>`.
 fn outline(shape: &Shape) -> String {
     let mut path = Path(String::with_capacity(128));
     match *shape {
         Shape::Box(Area { span, band }, radius) => {
-            let (width, height) = (span.width - 2.0 * radius, band.height - 2.0 * radius);
+            // Clockwise from the top left: each straight side, then its rounded corner.
+            let width = span.width - 2.0 * radius;
+            let height = band.height - 2.0 * radius;
             path.add('M', &[span.left + radius, band.top]);
             path.add('h', &[width]).arc(radius, (radius, radius));
             path.add('v', &[height]).arc(radius, (-radius, radius));
@@ -144,8 +156,8 @@ fn outline(shape: &Shape) -> String {
             path.add('z', &[]);
         }
         Shape::Glyph(glyph, center, radius) => path.glyph(glyph, center, radius),
-        Shape::Curve([from, via, to]) => {
-            path.add('M', &[from.0, from.1]).add('Q', &[via.0, via.1, to.0, to.1]);
+        Shape::Curve([(from_x, from_y), (via_x, via_y), (to_x, to_y)]) => {
+            path.add('M', &[from_x, from_y]).add('Q', &[via_x, via_y, to_x, to_y]);
         }
         Shape::Tear(Area { span, band }) => {
             let teeth = (band.height / (1.6 * span.width)).ceil().max(2.0);
@@ -160,13 +172,15 @@ fn outline(shape: &Shape) -> String {
     path.0
 }
 
+/// Builds the `d` attribute of a `<path>`.
 struct Path(String);
 
 impl Path {
+    /// Appends an SVG path command, such as `M`, with its arguments.
     fn add(&mut self, command: char, numbers: &[f64]) -> &mut Path {
         self.0.push(command);
-        for (at, number) in numbers.iter().enumerate() {
-            if at > 0 {
+        for (index, number) in numbers.iter().enumerate() {
+            if index > 0 {
                 self.0.push(' ');
             }
             write_px(&mut self.0, *number);
@@ -175,10 +189,11 @@ impl Path {
     }
 
     /// A clockwise arc of at most half a circle.
-    fn arc(&mut self, radius: f64, by: Point) -> &mut Path {
-        self.add('a', &[radius, radius, 0.0, 0.0, 1.0, by.0, by.1])
+    fn arc(&mut self, radius: f64, (right, down): Point) -> &mut Path {
+        self.add('a', &[radius, radius, 0.0, 0.0, 1.0, right, down])
     }
 
+    /// Appends the outline of a symbol with this center and radius.
     fn glyph(&mut self, glyph: Glyph, (x, y): Point, radius: f64) {
         // Halves of a circle only meet if the diameter is exactly twice the rounded radius.
         let r = (radius * 10.0).round() / 10.0;
@@ -197,9 +212,9 @@ impl Path {
             Glyph::Slash => self.add('M', &[x - r, y + r, x + r, y - r]),
             Glyph::Timer(share) => {
                 let (sin, cos) = (TAU * share.clamp(0.01, 0.99)).sin_cos();
-                let is_long = f64::from(u8::from(share > 0.5));
+                let large_arc_flag = f64::from(u8::from(share > 0.5));
                 self.add('M', &[x, y - r])
-                    .add('A', &[r, r, 0.0, is_long, 1.0, x + r * sin, y - r * cos])
+                    .add('A', &[r, r, 0.0, large_arc_flag, 1.0, x + r * sin, y - r * cos])
             }
             Glyph::Shard(quarter) => {
                 let right = if quarter < 2 { r } else { -r };
@@ -217,13 +232,15 @@ pub fn px(value: f64) -> String {
     text
 }
 
-/// A frame of a movement writes thousands of lengths, for which `write!` is too slow.
+/// Appends a length, to a tenth of a pixel. An animation frame has thousands of them, for which
+/// `write!` is too slow.
 fn write_px(text: &mut String, value: f64) {
     let tenths = (value * 10.0).round() as i32;
     if tenths < 0 {
         text.push('-');
     }
-    let (whole, digit) = (tenths.unsigned_abs() / 10, tenths.unsigned_abs() % 10);
+    let whole = tenths.unsigned_abs() / 10;
+    let digit = tenths.unsigned_abs() % 10;
     write_digits(text, whole);
     if digit != 0 {
         text.push('.');
@@ -232,7 +249,7 @@ fn write_px(text: &mut String, value: f64) {
 }
 
 fn write_digits(text: &mut String, number: u32) {
-    if 10 <= number {
+    if number >= 10 {
         write_digits(text, number / 10);
     }
     text.push(char::from(b'0' + (number % 10) as u8));

@@ -1,5 +1,7 @@
-//! The labels of the drawing, and what it says to screen readers. A function that returns several
-//! wordings has the longest first; the drawing takes the first that fits.
+//! The labels of a drawing, and its descriptions for tooltips and screen readers.
+//!
+//! Many functions return *wordings*: alternative texts, longest first, of which the drawing takes
+//! the first that fits. A `Column` is a store's card, which may stand for several stores.
 
 use sim::event::{BlockedReason, OperatorName, RecoveryStage};
 use sim::health::Health;
@@ -26,31 +28,48 @@ fn texts(keys: &[&'static str], lang: Lang) -> Vec<String> {
     keys.iter().map(|key| lang.text(key).to_owned()).collect()
 }
 
-/// The picture in a sentence for each panel: its size or its Region, its value and its faults.
+/// Describes the picture for screen readers, panel by panel.
 pub(super) fn summary(picture: &Picture, lang: Lang) -> String {
-    let of_panel = |panel: &Panel| {
-        let stores: usize = panel.columns.iter().map(|column| column.stores.len()).sum();
-        let shown: usize = panel.rows().map(|row| row.regions.len()).sum();
-        let regions = shown + panel.rest.map_or(0, |rest| rest.regions);
-        let mut parts =
-            Vec::from_iter(panel.heading.iter().map(|it| format!("{} {}", it.release, it.role)));
-        parts.extend(
-            panel
-                .value
-                .map(|it| value(it, lang))
-                .map(|(amount, label)| format!("{label}: {amount}")),
-        );
-        parts.push(text!(lang, "picture-summary", stores, regions));
-        parts.extend(panel.components.iter().flat_map(|it| super::components::in_full(it, lang)));
-        parts.extend(panel.opened.iter().map(|opened| row_in_full(&opened.row, lang)));
-        parts.extend(panel.verdict.iter().map(|it| health_text(it.health, lang).to_owned()));
-        parts.iter().map(|part| format!("{}. ", part.trim())).collect::<String>()
-    };
-    picture.panels.iter().map(of_panel).collect::<String>().trim_end().to_owned()
+    let mut summary = String::new();
+    for panel in &picture.panels {
+        for part in describe_panel(panel, lang) {
+            summary.extend([part.trim(), ". "]);
+        }
+    }
+    summary.trim_end().to_owned()
 }
 
-/// The reading of a large value, and its label.
+/// The parts of a panel's description: its release, value, size, Region and verdict.
+fn describe_panel(panel: &Panel, lang: Lang) -> Vec<String> {
+    let mut parts = Vec::new();
+    if let Some(heading) = &panel.heading {
+        parts.push(format!("{} {}", heading.release, heading.role));
+    }
+    if let Some(large_value) = panel.value {
+        let (amount, label) = value(large_value, lang);
+        parts.push(format!("{label}: {amount}"));
+    }
+
+    let stores: usize = panel.columns.iter().map(|column| column.stores.len()).sum();
+    let shown: usize = panel.rows().map(|row| row.regions.len()).sum();
+    let regions = shown + panel.rest.map_or(0, |hidden| hidden.regions);
+    parts.push(text!(lang, "picture-summary", stores, regions));
+
+    if let Some(components) = &panel.components {
+        parts.extend(super::components::in_full(components, lang));
+    }
+    if let Some(detail) = &panel.opened {
+        parts.push(row_in_full(&detail.row, lang));
+    }
+    if let Some(verdict) = &panel.verdict {
+        parts.push(health_text(verdict.health, lang).to_owned());
+    }
+    parts
+}
+
+/// The text of the large value by which panels are compared, and the label below it.
 pub(super) fn value(value: Value, lang: Lang) -> (String, String) {
+    // `count` is the number that the label needs: for its plural form, or as a store's ID.
     let (amount, count) = match value.amount {
         Amount::Count(count) => (count.to_string(), count),
         Amount::Percent(percent) => (format!("{percent}%"), 0),
@@ -83,7 +102,7 @@ pub(super) fn value(value: Value, lang: Lang) -> (String, String) {
     (amount, label)
 }
 
-/// The sign that repeats a grade's colour.
+/// The symbol that shows a grade without relying on its color.
 pub(super) fn grade_sign(grade: Grade) -> char {
     match grade {
         Grade::Good => '✓',
@@ -96,11 +115,12 @@ pub(super) fn verdict(health: Health, lang: Lang) -> String {
     format!("{} {}", grade_sign(health.into()), health_text(health, lang))
 }
 
+/// The wordings for the number of Regions that have no row.
 pub(super) fn rest(rest: Rest, lang: Lang) -> [String; 2] {
     [text!(lang, "picture-rest", count = rest.regions), format!("+{}", rest.regions)]
 }
 
-/// The worst that a fold of Regions hides.
+/// The worst problem among the Regions that have no row, if there is one.
 pub(super) fn rest_trouble(rest: Rest, lang: Lang) -> Option<(Grade, String)> {
     if rest.broken > 0 {
         Some((Grade::Broken, text!(lang, "picture-rest-broken", count = rest.broken)))
@@ -111,7 +131,7 @@ pub(super) fn rest_trouble(rest: Rest, lang: Lang) -> Option<(Grade, String)> {
     }
 }
 
-/// PD's remark in its own voice, with its colour.
+/// The color and the wordings of PD's remark on what it is doing.
 pub(super) fn activity(activity: PdActivity, lang: Lang) -> (Color, Vec<String>) {
     let (color, keys): (Color, &[&'static str]) = match activity {
         PdActivity::Silent => (Color::Broken, &["picture-pd-silent"]),
@@ -150,6 +170,7 @@ pub(super) fn activity(activity: PdActivity, lang: Lang) -> (Color, Vec<String>)
     (color, texts(keys, lang))
 }
 
+/// The text key that says what PD is doing with an operator of this name.
 fn operator_key(name: OperatorName) -> &'static str {
     use OperatorName as O;
     match name {
@@ -191,11 +212,11 @@ fn stage_key(stage: RecoveryStage) -> &'static str {
     }
 }
 
+/// "PD", with its remark if it has one.
 pub(super) fn pd_in_full(panel: &Panel, lang: Lang) -> String {
-    match panel.pd {
-        Some(remark) => format!("PD: {}", activity(remark, lang).1[0]),
-        None => "PD".to_owned(),
-    }
+    let Some(remark) = panel.pd else { return "PD".to_owned() };
+    let (_, wordings) = activity(remark, lang);
+    format!("PD: {}", wordings[0])
 }
 
 fn standing(standing: Standing, lang: Lang) -> &'static str {
@@ -210,7 +231,8 @@ pub(super) fn can_return(column: &Column) -> bool {
     !matches!(column.standing, Some(Standing::Unknown | Standing::Known(StoreStatus::Tombstone)))
 }
 
-/// PD's state of a card's stores, with its colour; `None` if they have different ones.
+/// The color and wordings of the state that a card's stores have in PD; `None` if they differ.
+/// `is_subject` says that the scene is about PD's records, so that a missing one matters.
 pub(super) fn record(
     column: &Column,
     is_subject: bool,
@@ -225,6 +247,7 @@ pub(super) fn record(
     let state = column.standing?;
     let color = match state {
         Standing::Known(StoreStatus::Up) if column.is_running && !column.is_unheard => Color::Whole,
+        // PD has not noticed yet that the store is stopped or cut off.
         Standing::Known(StoreStatus::Up) => {
             return Some((Color::Warn, vec![text!(lang, "picture-still-up"), "Up?".to_owned()]));
         }
@@ -242,7 +265,7 @@ pub(super) fn record(
     Some((color, vec![standing(state, lang).to_owned()]))
 }
 
-/// The wordings of a `state` that name the stores which have it.
+/// A long and a short wording of `state` that also name the stores of `columns`, which have it.
 pub(super) fn record_of(columns: &[Column], state: &str, lang: Lang) -> Vec<String> {
     let stores = Vec::from_iter(columns.iter().flat_map(|column| &column.stores));
     let (long, short) = match (columns, &stores[..]) {
@@ -265,16 +288,19 @@ pub(super) fn record_of(columns: &[Column], state: &str, lang: Lang) -> Vec<Stri
     vec![named(long), named(short)]
 }
 
+/// Describes a card: whether its store runs, its state in PD, its disk and its faults.
 pub(super) fn store_in_full(column: &Column, lang: Lang) -> String {
     let mut facts =
         texts(&[if column.is_running { "picture-running" } else { "picture-stopped" }], lang);
-    facts
-        .extend(column.standing.map(|it| text!(lang, "picture-in-pd", state = standing(it, lang))));
+    if let Some(status) = column.standing {
+        facts.push(text!(lang, "picture-in-pd", state = standing(status, lang)));
+    }
     facts.push(text!(lang, "picture-disk", percent = column.disk_percent));
-    facts.extend(column.signs.iter().map(|it| sign(*it, lang).swap_remove(0)));
+    facts.extend(column.signs.iter().map(|badge| sign(*badge, lang).swap_remove(0)));
     format!("{}: {}", column.name(), lang.list(&facts))
 }
 
+/// The wordings of a fault badge on a store's card.
 pub(super) fn sign(sign: Sign, lang: Lang) -> Vec<String> {
     match sign {
         Sign::DiskLost => texts(&["picture-disk-lost", "picture-disk-lost-short"], lang),
@@ -304,7 +330,7 @@ pub(super) fn sign(sign: Sign, lang: Lang) -> Vec<String> {
     }
 }
 
-/// The first wording has all details.
+/// The wordings of a link's fault. The first has all the details.
 pub(super) fn link(fault: LinkFault, lang: Lang) -> Vec<String> {
     match fault {
         LinkFault::Cut => texts(&["picture-cut-off", "picture-cut-off-short"], lang),
@@ -312,14 +338,14 @@ pub(super) fn link(fault: LinkFault, lang: Lang) -> Vec<String> {
         LinkFault::Slow(ms) => {
             let delay =
                 if ms % 1_000 == 0 { format!("{} s", ms / 1_000) } else { format!("{ms} ms") };
-            let mut all = vec![text!(lang, "picture-link-delay", delay)];
-            all.extend(texts(&["picture-link-slow", "picture-link-slow-short"], lang));
-            all
+            let mut wordings = vec![text!(lang, "picture-link-delay", delay)];
+            wordings.extend(texts(&["picture-link-slow", "picture-link-slow-short"], lang));
+            wordings
         }
     }
 }
 
-/// The name of a member's role or state. A `renewed` one replaces a replica that was destroyed.
+/// The wordings of a replica's role or state. `is_renewed` says that it replaces a destroyed one.
 pub(super) fn role(member: &Member, is_renewed: bool, lang: Lang) -> Vec<String> {
     let keys: &[&'static str] = match member.mark {
         Mark::Leader => &["picture-leader"],
@@ -339,21 +365,27 @@ pub(super) fn role(member: &Member, is_renewed: bool, lang: Lang) -> Vec<String>
     texts(keys, lang)
 }
 
-/// The line below a role in a close view, and whether it remarks on a state instead of explaining.
+/// The note below a replica's role in the close view: its term if `shows_terms`, or else that its
+/// log is ahead or behind, or else what the role means. Returns whether the note is a warning, and
+/// its wordings.
 pub(super) fn note(
     row: &Row,
     member: &Member,
-    lead: Option<Lead>,
-    has_terms: bool,
+    log_offset: Option<Lead>,
+    shows_terms: bool,
     lang: Lang,
 ) -> Option<(bool, Vec<String>)> {
-    if let Some(log) = member.log.filter(|it| has_terms && it.term > 0 && !member.mark.is_silent())
+    if let Some(log) = member.log
+        && shows_terms
+        && log.term > 0
+        && !member.mark.is_silent()
     {
         let term = text!(lang, "picture-term", term = log.term);
         let asleep = text!(lang, "picture-asleep", term);
         return Some((false, if log.is_asleep { vec![asleep, term] } else { vec![term] }));
     }
-    let keys: &[&'static str] = match (lead, member.mark) {
+
+    let keys: &[&'static str] = match (log_offset, member.mark) {
         (Some(Lead::Ahead), _) if row.accepts_writes => &["picture-ahead-short"],
         (Some(Lead::Ahead), _) => &["picture-ahead", "picture-ahead-short"],
         (Some(Lead::Behind), _) if member.is_learner => &["picture-behind-short"],
@@ -381,9 +413,10 @@ pub(super) fn note(
         (None, Mark::Dead) => &["picture-dead-means"],
         (None, Mark::Stopped) => return None,
     };
-    Some((lead.is_some(), texts(keys, lang)))
+    Some((log_offset.is_some(), texts(keys, lang)))
 }
 
+/// The name of a block of rows: its caption, its table without the database, or "3 tables".
 pub(super) fn tables(block: &Block, lang: Lang) -> String {
     if let Some(caption) = &block.caption {
         return caption.name.clone();
@@ -401,7 +434,8 @@ pub(super) struct Status {
     pub(super) wordings: Vec<String>,
 }
 
-/// The status of a block's tables: writes, then TiFlash, then lost writes.
+/// The status lines of a block's tables: writes, then TiFlash, then lost writes. A real cluster's
+/// block has only the fault from its caption.
 pub(super) fn status(block: &Block, shows_losses: bool, lang: Lang) -> Vec<Status> {
     if let Some(caption) = &block.caption {
         let status = |(grade, wordings)| Status { grade, wordings };
@@ -410,6 +444,7 @@ pub(super) fn status(block: &Block, shows_losses: bool, lang: Lang) -> Vec<Statu
     if block.tables.is_empty() {
         return Vec::new();
     }
+
     let writes = lang.text("picture-writes");
     let mut lines = vec![if block.accepts_writes {
         Status { grade: Grade::Good, wordings: vec![format!("✓ {writes}")] }
@@ -421,35 +456,44 @@ pub(super) fn status(block: &Block, shows_losses: bool, lang: Lang) -> Vec<Statu
             wordings: vec![lang.text(key).to_owned(), format!("✕ {writes}")],
         }
     }];
-    // TiFlash reads need the leader, so 100% would mislead where that is missing.
-    if let Some((percent, is_ready)) = block.tiflash
-        && (block.accepts_writes || !is_ready)
-    {
-        let (grade, long) = match percent {
-            _ if is_ready && block.is_tiflash_silent => {
-                (Grade::Broken, text!(lang, "picture-tiflash-fails"))
-            }
-            _ if is_ready => (Grade::Good, "✓ TiFlash".to_owned()),
-            0 => (Grade::Broken, text!(lang, "picture-tiflash-share", percent)),
-            _ => (Grade::AtRisk, text!(lang, "picture-tiflash-share", percent)),
-        };
-        let mut wordings = vec![long, format!("{} TiFlash", grade_sign(grade))];
-        if !is_ready {
-            wordings.insert(1, format!("TiFlash {percent}%"));
-        }
-        lines.push(Status { grade, wordings });
+
+    if let Some(tiflash) = tiflash_status(block, lang) {
+        lines.push(tiflash);
     }
-    if let (count @ 1.., true) = (block.lost_writes, shows_losses) {
-        lines.push(Status { grade: Grade::AtRisk, wordings: lost(count, lang) });
+    if shows_losses && block.lost_writes > 0 {
+        lines.push(Status { grade: Grade::AtRisk, wordings: lost(block.lost_writes, lang) });
     }
     lines
+}
+
+/// The status line of a block's TiFlash replicas, if it has any.
+fn tiflash_status(block: &Block, lang: Lang) -> Option<Status> {
+    let (percent, is_available) = block.tiflash?;
+    // TiFlash reads need the leader, so "available" would mislead where writes fail.
+    if is_available && !block.accepts_writes {
+        return None;
+    }
+
+    let (grade, long) = match (is_available, percent) {
+        (true, _) if block.is_tiflash_silent => {
+            (Grade::Broken, text!(lang, "picture-tiflash-fails"))
+        }
+        (true, _) => (Grade::Good, "✓ TiFlash".to_owned()),
+        (false, 0) => (Grade::Broken, text!(lang, "picture-tiflash-share", percent)),
+        (false, _) => (Grade::AtRisk, text!(lang, "picture-tiflash-share", percent)),
+    };
+    let mut wordings = vec![long, format!("{} TiFlash", grade_sign(grade))];
+    if !is_available {
+        wordings.insert(1, format!("TiFlash {percent}%"));
+    }
+    Some(Status { grade, wordings })
 }
 
 pub(super) fn lost(count: u64, lang: Lang) -> Vec<String> {
     vec![text!(lang, "picture-lost", count), text!(lang, "picture-lost-short", count)]
 }
 
-/// A Region's ID, or the count of a group.
+/// The ID of a row's Region, or the number of its Regions if it stands for several.
 pub(super) fn row_number(row: &Row) -> String {
     match row.regions[..] {
         [region] => region.to_string(),
@@ -474,7 +518,8 @@ pub(super) fn member(row: &Row, member: &Member, lang: Lang) -> String {
 }
 
 pub(super) fn row_in_full(row: &Row, lang: Lang) -> String {
-    let members: Vec<String> = row.members.iter().map(|it| role_on_store(it, lang)).collect();
+    let members: Vec<String> =
+        row.members.iter().map(|member| role_on_store(member, lang)).collect();
     format!("{}: {}", regions(row, lang), lang.list(&members))
 }
 
@@ -482,7 +527,7 @@ pub(super) fn cache_name(column: &Column, lang: Lang) -> String {
     text!(lang, "picture-cache-of", store = column.name())
 }
 
-/// An entry as `502 → address`.
+/// The wordings of an address cache's entry, from `502 → host` down to `502 ✓`.
 pub(super) fn cache_entry(entry: &CacheEntry, lang: Lang) -> Vec<String> {
     let host = entry.host.as_str();
     let (long, short) = match entry.state {
@@ -500,12 +545,13 @@ pub(super) fn cache_entry(entry: &CacheEntry, lang: Lang) -> Vec<String> {
         CacheState::Settled => (vec![host.to_owned()], "✓"),
     };
     let mut wordings: Vec<String> =
-        long.iter().map(|it| format!("{} → {it}", entry.target)).collect();
+        long.iter().map(|state| format!("{} → {state}", entry.target)).collect();
     wordings.extend([format!("{} → {short}", entry.target), format!("{} {short}", entry.target)]);
     wordings
 }
 
-/// The question of a lookup, and PD's answer. Its repeats may be counted elsewhere.
+/// The wordings of an address lookup's request, and those of PD's response. With `with_count`, a
+/// repeated error says how often it came.
 pub(super) fn lookup(lookup: &Lookup, with_count: bool, lang: Lang) -> [Vec<String>; 2] {
     let answer = match &lookup.answer {
         Ok(address) => address.clone(),
@@ -513,6 +559,8 @@ pub(super) fn lookup(lookup: &Lookup, with_count: bool, lang: Lang) -> [Vec<Stri
         Err(GetStoreError::Tombstone) => "Tombstone".to_owned(),
         Err(_) => text!(lang, "picture-no-answer"),
     };
+
+    // The longest wording adds that the store has stopped asking, or how often it has failed.
     let mut answers = vec![answer.clone()];
     if let Some(end) = lookup.end {
         let state = match end {
@@ -520,21 +568,20 @@ pub(super) fn lookup(lookup: &Lookup, with_count: bool, lang: Lang) -> [Vec<Stri
             _ => lang.text("picture-cache-given-up"),
         };
         answers.insert(0, text!(lang, "picture-answered-once", answer, state));
-    } else if with_count && let (Err(_), count @ 2..) = (&lookup.answer, lookup.failures) {
-        answers.insert(0, text!(lang, "picture-answered-times", answer, count));
+    } else if with_count && lookup.answer.is_err() && lookup.failures >= 2 {
+        answers.insert(0, text!(lang, "picture-answered-times", answer, count = lookup.failures));
     }
-    [
-        vec![
-            text!(lang, "picture-where", store = lookup.target),
-            text!(lang, "picture-where-short", store = lookup.target),
-            format!("{}?", lookup.target),
-        ],
-        answers,
-    ]
+
+    let requests = vec![
+        text!(lang, "picture-where", store = lookup.target),
+        text!(lang, "picture-where-short", store = lookup.target),
+        format!("{}?", lookup.target),
+    ];
+    [requests, answers]
 }
 
-/// The word on a message between peers. Entries and their acknowledgements have one only
-/// `with_indexes`.
+/// The label of a message between peers, if it has one. Log entries and their acknowledgements have
+/// one only `with_indexes`.
 pub(super) fn message(content: Content, with_indexes: bool, lang: Lang) -> Option<String> {
     Some(match content {
         Content::Entries(index) if with_indexes => text!(lang, "picture-entry", index),

@@ -1,8 +1,7 @@
-//! The shape of a case file, and how its parts become the simulator's own types.
+//! The JSON format of unsafe recovery cases, and its conversion to the simulator's types.
 //!
-//! Cases, stores and reports may carry notes under names of their own. What is handed over as it
-//! is (a member, an epoch, a log, a plan, a command) has no room for them: a name that is unknown
-//! there is a slip, which would leave a value out.
+//! Cases, stores and reports may carry notes in extra fields. Members, epochs, logs, plans and
+//! commands may not: an unknown field there is a typo, which would silently drop a value.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -32,7 +31,7 @@ pub struct Case {
     /// The name of the test in PD.
     pub name: String,
     pub kind: Kind,
-    /// The release of PD that did so; master where none is named.
+    /// The release of PD that the case is from; master by default.
     #[serde(default)]
     pub release: CaseRelease,
     /// The stores PD knows.
@@ -47,7 +46,7 @@ pub struct Case {
     /// What must follow. Its shape depends on the kind.
     #[serde(default)]
     pub expected: Expected,
-    /// A second run, told step by step, in which something fails.
+    /// A second run, described step by step, in which something fails.
     #[serde(default)]
     pub script: Vec<ScriptStep>,
     /// The same run under other releases.
@@ -96,7 +95,7 @@ impl fmt::Display for Kind {
     }
 }
 
-/// A store that PD knows. If nothing else is said it was never heard from.
+/// A store that PD knows. By default it has never sent a heartbeat.
 #[derive(Debug, Deserialize)]
 pub struct CaseStore {
     pub id: u64,
@@ -143,7 +142,7 @@ impl CaseStore {
         }
     }
 
-    /// When it was heard from, on a clock that stands at zero.
+    /// The time of its last heartbeat; a case's clock stays at zero.
     pub fn last_heartbeat(&self) -> Option<Millis> {
         self.last_heartbeat.starts_with("just now").then_some(Millis::ZERO)
     }
@@ -176,7 +175,7 @@ impl ScriptStep {
     pub fn store_that_does_not_lead(&self) -> Option<StoreId> {
         let action = self.action.to_ascii_lowercase();
         let (before, _) = action.split_once(" does not become force leader")?;
-        let id = before.rsplit_once("store ")?.1;
+        let (_, id) = before.rsplit_once("store ")?;
         id.parse().ok().map(StoreId)
     }
 }
@@ -190,9 +189,9 @@ impl TryFrom<String> for CaseStage {
     type Error = String;
 
     fn try_from(name: String) -> Result<CaseStage, String> {
-        let known = |stage: &RecoveryStage| stage.name() == name;
+        let has_name = |stage: &RecoveryStage| stage.name() == name;
         let names = || RecoveryStage::ALL.map(RecoveryStage::name).join(", ");
-        let stage = RecoveryStage::ALL.into_iter().find(known);
+        let stage = RecoveryStage::ALL.into_iter().find(has_name);
         stage.map(CaseStage).ok_or_else(|| format!("`{name}` is no stage; those are {}", names()))
     }
 }
@@ -201,7 +200,7 @@ fn stages(stages: &[CaseStage]) -> Vec<RecoveryStage> {
     stages.iter().map(|stage| stage.0).collect()
 }
 
-/// What must follow.
+/// The expected course and result of a recovery.
 #[derive(Debug, Default, Deserialize)]
 pub struct Expected {
     #[serde(default)]
@@ -272,7 +271,7 @@ impl Variant {
     }
 }
 
-/// A variant as it is written.
+/// A variant as the file has it, with its `final_peers_of_N` fields still unparsed.
 #[derive(Deserialize)]
 struct AnyVariant {
     variant: String,
@@ -285,15 +284,15 @@ struct AnyVariant {
 impl TryFrom<AnyVariant> for Variant {
     type Error = String;
 
-    fn try_from(any: AnyVariant) -> Result<Variant, String> {
+    fn try_from(raw: AnyVariant) -> Result<Variant, String> {
         let mut final_peers = BTreeMap::new();
-        for (name, peers) in any.rest {
+        for (name, peers) in raw.rest {
             let Some(region) = name.strip_prefix("final_peers_of_") else { continue };
             let region = region.parse().map_err(|_| format!("`{name}`: expected a region id"))?;
             let peers = Vec::deserialize(peers).map_err(|error| format!("`{name}`: {error}"))?;
             final_peers.insert(RegionId(region), peers);
         }
-        let AnyVariant { variant, stage_sequence, demotes, .. } = any;
+        let AnyVariant { variant, stage_sequence, demotes, .. } = raw;
         Ok(Variant { variant, stage_sequence, demotes, final_peers })
     }
 }
@@ -316,6 +315,7 @@ enum CaseRole {
     DemotingVoter,
 }
 
+/// Converts a case's members to the simulator's.
 fn peers_of(peers: &[CasePeer]) -> Vec<region::Peer> {
     let role = |role: CaseRole| match role {
         CaseRole::Voter => PeerRole::Voter,
@@ -331,7 +331,7 @@ fn peers_of(peers: &[CasePeer]) -> Vec<region::Peer> {
     peers.iter().map(peer).collect()
 }
 
-/// A region: what a report or a creation names.
+/// A region in a report or a plan, checked to have a valid range.
 #[derive(Debug, Deserialize)]
 #[serde(try_from = "AnyRegion")]
 pub struct CaseRegion(AnyRegion);
@@ -350,19 +350,18 @@ struct AnyRegion {
 impl TryFrom<AnyRegion> for CaseRegion {
     type Error = String;
 
-    fn try_from(any: AnyRegion) -> Result<CaseRegion, String> {
-        let (start, end) = (&any.start_key.0, &any.end_key.0);
-        match end.is_empty() || start < end {
-            true => Ok(CaseRegion(any)),
-            false => {
-                let (start, end) = (format::key(start), format::key(end));
-                Err(format!(
-                    "region {} begins at {start} and ends at {end}: expected a later \
-                             end_key, or \"\" for no end",
-                    any.region_id
-                ))
-            }
+    fn try_from(raw: AnyRegion) -> Result<CaseRegion, String> {
+        let CaseKey(start) = &raw.start_key;
+        let CaseKey(end) = &raw.end_key;
+        if end.is_empty() || start < end {
+            return Ok(CaseRegion(raw));
         }
+        let (start, end) = (format::key(start), format::key(end));
+        Err(format!(
+            "region {} begins at {start} and ends at {end}: expected a later end_key, or \"\" for \
+             no end",
+            raw.region_id
+        ))
     }
 }
 
@@ -375,17 +374,19 @@ struct CaseEpoch {
 
 impl CaseRegion {
     fn region(&self) -> region::Region {
+        let CaseRegion(AnyRegion { region_id, start_key, end_key, epoch, peers }) = self;
+        let (CaseKey(start), CaseKey(end)) = (start_key, end_key);
         region::Region {
-            id: RegionId(self.0.region_id),
-            start: self.0.start_key.0.clone(),
-            end: self.0.end_key.0.clone(),
-            epoch: RegionEpoch { version: self.0.epoch.version, conf_ver: self.0.epoch.conf_ver },
-            peers: peers_of(&self.0.peers),
+            id: RegionId(*region_id),
+            start: start.clone(),
+            end: end.clone(),
+            epoch: RegionEpoch { version: epoch.version, conf_ver: epoch.conf_ver },
+            peers: peers_of(peers),
         }
     }
 }
 
-/// The bytes themselves, or hexadecimal after `hex:`.
+/// A key, written as its own bytes, or in hexadecimal after `hex:`.
 #[derive(Debug, Deserialize)]
 #[serde(try_from = "String")]
 struct CaseKey(Key);
@@ -397,12 +398,14 @@ impl TryFrom<String> for CaseKey {
         let Some(hex) = text.strip_prefix("hex:") else {
             return Ok(CaseKey(Key::new(text.as_bytes())));
         };
-        let digit = |pair: &[u8]| {
-            let is_hex = pair.len() == 2 && pair.iter().all(u8::is_ascii_hexdigit);
-            let pair = std::str::from_utf8(pair).ok().filter(|_| is_hex)?;
-            u8::from_str_radix(pair, 16).ok()
+        let parse_byte = |pair: &[u8]| {
+            // `from_str_radix` alone would accept a sign, or a single digit.
+            if pair.len() != 2 || !pair.iter().all(u8::is_ascii_hexdigit) {
+                return None;
+            }
+            u8::from_str_radix(std::str::from_utf8(pair).ok()?, 16).ok()
         };
-        let bytes: Option<Vec<u8>> = hex.as_bytes().chunks(2).map(digit).collect();
+        let bytes: Option<Vec<u8>> = hex.as_bytes().chunks(2).map(parse_byte).collect();
         let bytes = bytes.ok_or_else(|| format!("{text} is not hexadecimal after `hex:`"))?;
         Ok(CaseKey(Key::new(&bytes)))
     }

@@ -1,6 +1,6 @@
-//! What a run did otherwise than expected, so that one sees at a glance what is amiss.
+//! Compares a replayed recovery with the expected one, and describes the differences.
 
-use sim::sorted::SortedMap;
+use sim::sorted::{SortedMap, SortedSet};
 use std::fmt;
 
 use sim::event::RecoveryStage;
@@ -11,7 +11,7 @@ use super::format;
 
 pub(super) type Plans = SortedMap<StoreId, RecoveryPlan>;
 
-/// One thing that was to be otherwise: a stage's plan for a store, a store's report.
+/// One mismatch, such as in a stage's plan for a store, or in a store's report.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Difference {
     /// Where, e.g. `DemoteFailedVoter, plan for store 5`.
@@ -25,9 +25,11 @@ impl fmt::Display for Difference {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.place)?;
         for (side, lines) in [("expected", &self.expected), ("got", &self.got)] {
-            match lines.is_empty() {
-                true => write!(f, "\n  {side:<9} nothing")?,
-                false => lines.iter().try_for_each(|line| write!(f, "\n  {side:<9} {line}"))?,
+            if lines.is_empty() {
+                write!(f, "\n  {side:<9} nothing")?;
+            }
+            for line in lines {
+                write!(f, "\n  {side:<9} {line}")?;
             }
         }
         Ok(())
@@ -43,15 +45,15 @@ pub(super) fn lines(
     if expected == got {
         return None;
     }
-    let only = |these: &[String], others: &[String]| -> Vec<String> {
-        these.iter().filter(|line| !others.contains(line)).cloned().collect()
+    let without = |lines: &[String], others: &[String]| -> Vec<String> {
+        lines.iter().filter(|line| !others.contains(line)).cloned().collect()
     };
-    let (missing, extra) = (only(&expected, &got), only(&got, &expected));
-    let (expected, got) = match missing.is_empty() && extra.is_empty() {
-        true => (expected, got),
-        false => (missing, extra),
-    };
-    Some(Difference { place: place.into(), expected, got })
+    let missing = without(&expected, &got);
+    let extra = without(&got, &expected);
+    if missing.is_empty() && extra.is_empty() {
+        return Some(Difference { place: place.into(), expected, got });
+    }
+    Some(Difference { place: place.into(), expected: missing, got: extra })
 }
 
 /// Where two sequences of stages differ.
@@ -63,55 +65,74 @@ pub(super) fn stages(
     lines(place, vec![format::stages(expected)], vec![format::stages(got)])
 }
 
-/// Where the plans of two runs differ, stage by stage and store by store. A store that is not
-/// named gets an empty plan; a stage without any other is as good as not named.
+/// Where the plans of two runs differ, round by round and store by store. A store or stage that is
+/// not listed counts as having an empty plan.
 pub(super) fn plans(
     expected: &[(RecoveryStage, Plans)],
     got: &[(RecoveryStage, Plans)],
 ) -> Vec<Difference> {
     let (expected, got) = (by_stage(expected), by_stage(got));
-    let mut places: Vec<(RecoveryStage, usize)> = expected.iter().map(|(at, _)| *at).collect();
-    places.extend(got.iter().map(|(at, _)| *at).filter(|at| find(&expected, *at).is_none()));
+    let unexpected = got.iter().filter(|(round, _)| find(&expected, *round).is_none());
+    let rounds = expected.iter().chain(unexpected).map(|(round, _)| *round);
+
+    let no_plans = Plans::new();
     let mut differences = Vec::new();
-    let none = Plans::new();
-    for at in places {
-        let (expected, got) =
-            (find(&expected, at).unwrap_or(&none), find(&got, at).unwrap_or(&none));
-        let stores: SortedMap<StoreId, ()> =
-            expected.keys().chain(got.keys()).map(|store| (*store, ())).collect();
-        for store in stores.into_keys() {
+    for round in rounds {
+        let expected = find(&expected, round).unwrap_or(&no_plans);
+        let got = find(&got, round).unwrap_or(&no_plans);
+        let stores: SortedSet<StoreId> = expected.keys().chain(got.keys()).copied().collect();
+        for store in stores {
             let text = |plans: &Plans| plans.get(&store).map(format::plan).unwrap_or_default();
-            let round = if at.1 == 0 { String::new() } else { format!(" (time {})", at.1 + 1) };
-            let place = format!("{}{round}, plan for store {store}", at.0.name());
+            let place = format!("{round}, plan for store {store}");
             differences.extend(lines(place, text(expected), text(got)));
         }
     }
     differences
 }
 
-/// A stage and how often it was entered before, with its plans; stores whose plan is empty are
-/// left out, and the failed stores are sorted: PD has them in the order of a Go map.
-type ByStage = Vec<((RecoveryStage, usize), Plans)>;
+/// Identifies a round of a recovery, so that two runs can be matched.
+#[derive(Clone, Copy, PartialEq, Eq)]
+struct Round {
+    stage: RecoveryStage,
+    /// How often the stage was entered before.
+    repeats: usize,
+}
 
-fn by_stage(entered: &[(RecoveryStage, Plans)]) -> ByStage {
-    let mut all: ByStage = Vec::new();
-    for (stage, plans) in entered {
-        let before = all.iter().filter(|((earlier, _), _)| earlier == stage).count();
-        let filled = plans.iter().filter(|(_, plan)| !format::plan(plan).is_empty());
-        let plans = filled.map(|(store, plan)| (*store, with_sorted_stores(plan))).collect();
-        all.push(((*stage, before), plans));
+impl fmt::Display for Round {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.stage.name())?;
+        if self.repeats > 0 {
+            write!(f, " (time {})", self.repeats + 1)?;
+        }
+        Ok(())
     }
-    all
+}
+
+type ByStage = Vec<(Round, Plans)>;
+
+/// Normalizes a run's plans for comparison: numbers repeated stages, drops empty plans, and sorts
+/// the failed stores, which PD lists in the order of a Go map.
+fn by_stage(entered: &[(RecoveryStage, Plans)]) -> ByStage {
+    let mut rounds: ByStage = Vec::new();
+    for (stage, plans) in entered {
+        let repeats = rounds.iter().filter(|(earlier, _)| earlier.stage == *stage).count();
+        let non_empty = plans.iter().filter(|(_, plan)| !format::plan(plan).is_empty());
+        let plans = non_empty.map(|(store, plan)| (*store, with_sorted_stores(plan))).collect();
+        rounds.push((Round { stage: *stage, repeats }, plans));
+    }
+    rounds
 }
 
 fn with_sorted_stores(plan: &RecoveryPlan) -> RecoveryPlan {
     let mut plan = plan.clone();
-    plan.force_leader.iter_mut().for_each(|plan| plan.failed_stores.sort());
+    if let Some(force_leader) = &mut plan.force_leader {
+        force_leader.failed_stores.sort();
+    }
     plan
 }
 
-fn find(all: &ByStage, at: (RecoveryStage, usize)) -> Option<&Plans> {
-    all.iter().find(|(place, _)| *place == at).map(|(_, plans)| plans)
+fn find(rounds: &ByStage, wanted: Round) -> Option<&Plans> {
+    rounds.iter().find(|(round, _)| *round == wanted).map(|(_, plans)| plans)
 }
 
 /// Where a store's last report differs, region by region.
@@ -120,12 +141,14 @@ pub(super) fn reports(
     expected: &[PeerReport],
     got: &[PeerReport],
 ) -> Vec<Difference> {
-    let of = |reports: &[PeerReport], region: RegionId| -> Vec<String> {
-        reports.iter().filter(|r| r.region.id == region).map(format::report).collect()
+    let describe = |reports: &[PeerReport], region: RegionId| -> Vec<String> {
+        reports.iter().filter(|report| report.region.id == region).map(format::report).collect()
     };
-    let regions: SortedMap<RegionId, ()> =
-        expected.iter().chain(got).map(|report| (report.region.id, ())).collect();
-    let place = |region| format!("last report of store {store}, region {region}");
-    let differing = |region| lines(place(region), of(expected, region), of(got, region));
-    regions.into_keys().filter_map(differing).collect()
+    let regions: SortedSet<RegionId> =
+        expected.iter().chain(got).map(|report| report.region.id).collect();
+    let compare = |region| {
+        let place = format!("last report of store {store}, region {region}");
+        lines(place, describe(expected, region), describe(got, region))
+    };
+    regions.into_iter().filter_map(compare).collect()
 }

@@ -1,5 +1,5 @@
-//! Fake stores: they carry out a recovery plan at once, on their reports, as the mock in
-//! PD's tests does. Real stores need Raft for it; the epochs that come of it differ.
+//! Fake stores: they carry out a recovery plan at once by editing their reports, as the mock in
+//! PD's tests does. Real stores go through Raft, and so end up with other epochs.
 
 use std::sync::Arc;
 
@@ -36,7 +36,7 @@ impl FakeStores {
         self.reports.get(&store)
     }
 
-    /// Has a store carry out its plan, so that its next report answers it.
+    /// Applies a plan to a store's report, so that its next heartbeat answers the plan.
     pub fn carry_out(&mut self, store: StoreId, plan: &RecoveryPlan) {
         let report = self
             .reports
@@ -51,23 +51,29 @@ impl FakeStores {
             }
             return;
         }
+
+        // Any other plan also ends the store's force leaders.
         report.peer_reports.extend(plan.creates.iter().map(newly_created));
         report.peer_reports.retain(|peer| !plan.tombstones.contains(&peer.region.id));
-        plan.demotes.iter().for_each(|demote| self.demote(store, demote));
+        for demote in &plan.demotes {
+            self.demote(store, demote);
+        }
         self.exit_force_leader(store);
     }
 
     /// A store's force leaders become ordinary peers.
     pub fn exit_force_leader(&mut self, store: StoreId) {
-        let peers = self.reports.get_mut(&store).into_iter().flat_map(|r| &mut r.peer_reports);
-        peers.for_each(|peer| peer.is_force_leader = false);
+        let Some(report) = self.reports.get_mut(&store) else { return };
+        for peer in &mut report.peer_reports {
+            peer.is_force_leader = false;
+        }
     }
 
-    /// Changes every copy of the region, as if it were applied everywhere at once.
+    /// Applies a demotion to every store's copy of the region at once.
     fn demote(&mut self, executing: StoreId, demote: &DemotePlan) {
         let learners = self.learners_on_demotion;
-        let all = self.reports.values_mut().flat_map(|report| &mut report.peer_reports);
-        for peer in all.filter(|peer| peer.region.id == demote.region) {
+        let peers = self.reports.values_mut().flat_map(|report| &mut report.peer_reports);
+        for peer in peers.filter(|peer| peer.region.id == demote.region) {
             let region = Arc::make_mut(&mut peer.region);
             settle(region, executing);
             leave(region, demote, learners);
@@ -76,7 +82,7 @@ impl FakeStores {
     }
 }
 
-/// The executing store's peer votes, and the joint state is left.
+/// Leaves a joint state, and promotes the executing store's peer if it is a learner.
 fn settle(region: &mut Region, executing: StoreId) {
     for peer in &mut region.peers {
         peer.role = match peer.role {
@@ -87,7 +93,7 @@ fn settle(region: &mut Region, executing: StoreId) {
     }
 }
 
-/// Voters in the list become learners; learners in it leave, or stay under the older TiKVs.
+/// Demotes the listed voters to learners. Listed learners are removed, except by older TiKVs.
 fn leave(region: &mut Region, demote: &DemotePlan, learners: LearnersOnDemotion) {
     let listed = |id| demote.failed_voters.iter().any(|peer| peer.id == id);
     region.peers.retain(|peer| match (peer.role, learners) {
@@ -100,6 +106,7 @@ fn leave(region: &mut Region, demote: &DemotePlan, learners: LearnersOnDemotion)
     }
 }
 
+/// The report of a peer that a plan has just created.
 fn newly_created(region: &Region) -> PeerReport {
     PeerReport {
         region: Arc::new(region.clone()),
@@ -112,8 +119,9 @@ fn newly_created(region: &Region) -> PeerReport {
     }
 }
 
-/// The members of a region as the store that leads it, or the first one that has it, knows them.
+/// The members of a region, as the first store that has it reports them.
 pub fn members(fake_stores: &FakeStores, region: RegionId) -> Option<Vec<sim::region::Peer>> {
-    let peers = fake_stores.reports.values().flat_map(|report| &report.peer_reports);
-    peers.map(|peer| &peer.region).find(|r| r.id == region).map(|region| region.peers.clone())
+    let mut peers = fake_stores.reports.values().flat_map(|report| &report.peer_reports);
+    let report = peers.find(|report| report.region.id == region)?;
+    Some(report.region.peers.clone())
 }

@@ -1,4 +1,4 @@
-//! Plans and reports in words: pd-ctl's where it has some.
+//! Formats plans and reports for differences, in pd-ctl's wording where it has one.
 
 use sim::event::RecoveryStage;
 use sim::message::{DemotePlan, PeerReport, RecoveryPlan};
@@ -9,22 +9,22 @@ pub(super) fn stages(stages: &[RecoveryStage]) -> String {
     listed(stages.iter().map(|stage| stage.name()))
 }
 
-/// What a plan asks for, a line each.
+/// One line for each order in a plan.
 pub(super) fn plan(plan: &RecoveryPlan) -> Vec<String> {
     let mut lines = Vec::new();
     if let Some(plan) = &plan.force_leader {
-        let regions = listed(&plan.enter_force_leaders);
-        lines.push(match plan.enter_force_leaders.is_empty() {
-            true => "stay force leader where you are".to_owned(),
-            false => format!("force leader on regions: {regions}"),
-        });
+        if plan.enter_force_leaders.is_empty() {
+            lines.push("stay force leader where you are".to_owned());
+        } else {
+            lines.push(format!("force leader on regions: {}", listed(&plan.enter_force_leaders)));
+        }
         if !plan.failed_stores.is_empty() {
             lines.push(format!("failed stores {}", listed(&plan.failed_stores)));
         }
     }
     lines.extend(plan.demotes.iter().map(demote));
-    let gone = plan.tombstones.iter();
-    lines.extend(gone.map(|region| format!("tombstone the peer of region {region}")));
+    let tombstones = plan.tombstones.iter();
+    lines.extend(tombstones.map(|region| format!("tombstone the peer of region {region}")));
     lines.extend(plan.creates.iter().map(|created| format!("create {}", region(created))));
     lines
 }
@@ -36,18 +36,18 @@ pub(super) fn demote(demote: &DemotePlan) -> String {
 
 /// Members, as pd-ctl prints them.
 pub(super) fn peers(peers: &[Peer]) -> String {
-    match peers.is_empty() {
-        true => "(none)".to_owned(),
-        false => listed(peers.iter().map(|peer| format!("{{ {peer} }}"))),
+    if peers.is_empty() {
+        return "(none)".to_owned();
     }
+    listed(peers.iter().map(|peer| format!("{{ {peer} }}")))
 }
 
 pub(super) fn report(report: &PeerReport) -> String {
-    let PeerReport { region: of, term, last_index, commit, applied, .. } = report;
+    let PeerReport { term, last_index, commit, applied, .. } = report;
     let log = format!("term {term}, last index {last_index}, commit {commit}, applied {applied}");
     let leading = if report.is_force_leader { "; force leader" } else { "" };
     let merging = if report.has_commit_merge { "; uncommitted merge" } else { "" };
-    format!("{}; {log}{leading}{merging}", region(of))
+    format!("{}; {log}{leading}{merging}", region(&report.region))
 }
 
 /// `region 1 ["a", "m") conf_ver 2 version 1, peers …`
@@ -59,9 +59,10 @@ fn region(region: &Region) -> String {
 
 /// A key as a case file has it.
 pub(super) fn key(key: &Key) -> String {
-    match key.bytes().iter().all(|byte| byte.is_ascii_graphic()) {
-        true => format!("\"{}\"", String::from_utf8_lossy(key.bytes())),
-        false => format!("\"hex:{key}\""),
+    if key.bytes().iter().all(|byte| byte.is_ascii_graphic()) {
+        format!("\"{}\"", String::from_utf8_lossy(key.bytes()))
+    } else {
+        format!("\"hex:{key}\"")
     }
 }
 

@@ -1,10 +1,10 @@
-//! Holds the model of PD against PD itself, given as a file of cases: its unsafe recovery, and
-//! where it places replicas, see `placement.rs`.
+//! Checks the model of PD against cases recorded from the real PD: its unsafe recovery, and its
+//! placement of replicas (`placement.rs`). Start at [`conform`].
 //!
-//! A case of kind `end_to_end` says what stores report at first and what must follow: the sequence
-//! of stages, the plans of each, and what the stores report in the end. It is re-enacted with
-//! fake stores, see [`fake_stores`]. The kinds `scripted` and `unit` are described in
-//! text: they are Rust tests of the controller, under the names they have in PD, see [`ported`].
+//! A recovery case of kind `end_to_end` gives the stores' first reports and the expected result:
+//! the sequence of stages, the plans of each, and the final reports. It is replayed with
+//! [`fake_stores`]. Cases of the kinds `scripted` and `unit` are only described in text. They are
+//! ported as Rust tests under the names that they have in PD, see [`ported`].
 
 pub mod case;
 mod difference;
@@ -36,30 +36,31 @@ pub struct CaseResult {
 pub enum CaseStatus {
     Passed,
     Failed(Vec<Difference>),
-    /// It cannot be re-enacted from its data; why, or where it is tested instead.
+    /// The case cannot be replayed from its data: the reason, or where it is tested instead.
     Skipped(String),
 }
 
-/// Re-enacts every case of a file, in its order; a case's variants follow it.
+/// Replays every case of a file, in order; a case's variants follow it.
 ///
 /// # Errors
-/// Where the text is not such a file: line and column, in words.
+/// The text is no case file; the error has the line and column.
 pub fn conform(text: &str) -> Result<Vec<CaseResult>, serde_json::Error> {
+    // There are three formats: placement cases, lists of TiKV's tests, and recovery cases.
     let outline: Outline = serde_json::from_str(text)?;
     if outline.cases.iter().any(|case| case.leader_store.is_some()) {
         return Ok(serde_json::from_str::<PlacementFile>(text)?.outcomes());
     }
-    let of_tikv =
+    let tikv_cases =
         outline.unsafe_recovery_cases.iter().chain(&outline.raft_client_and_resolver_cases);
-    if outline.cases.is_empty() && of_tikv.clone().next().is_some() {
-        return Ok(of_tikv.map(|case| ported_test(&case.name, "TiKV")).collect());
+    if outline.cases.is_empty() && tikv_cases.clone().next().is_some() {
+        return Ok(tikv_cases.map(|case| ported_test(&case.name, "TiKV")).collect());
     }
     let file: CaseFile = serde_json::from_str(text)?;
     Ok(file.cases.iter().flat_map(outcomes).collect())
 }
 
-/// What tells cases of placement from others: each names the store that leads its region. TiKV's
-/// are in lists of their own.
+/// Just enough of a file to tell its format. A placement case names the store that leads its
+/// region, and TiKV's cases are in lists of their own.
 #[derive(Deserialize)]
 struct Outline {
     #[serde(default)]
@@ -88,11 +89,12 @@ fn outcomes(case: &Case) -> Vec<CaseResult> {
     runs.into_iter().map(|(name, status)| CaseResult { name, status }).collect()
 }
 
+/// The result for a case that is not replayed: it says where the case is tested, or why it is not.
 fn ported_test(name: &str, kind: impl Display) -> CaseResult {
-    let why = ported::NOT_EXPRESSED.iter().find(|(left_out, _)| *left_out == name);
-    let skipped = match (ported::place_of(name), why) {
-        (Some(place), _) => format!("{kind}: described in text, tested in {place}"),
-        (None, Some((_, why))) => format!("{kind}: {why}"),
+    let reason = ported::NOT_EXPRESSED.iter().find(|(left_out, _)| *left_out == name);
+    let skipped = match (ported::place_of(name), reason) {
+        (Some(file), _) => format!("{kind}: described in text, tested in {file}"),
+        (None, Some((_, reason))) => format!("{kind}: {reason}"),
         (None, None) => format!("{kind}: described in text, tested nowhere"),
     };
     CaseResult { name: name.to_owned(), status: CaseStatus::Skipped(skipped) }

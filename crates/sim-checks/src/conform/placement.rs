@@ -1,5 +1,5 @@
-//! Cases of placement: a region with its stores, labels and rules, and the operator that PD makes
-//! next.
+//! Placement cases: a region with its stores, labels and rules, and the operator that the real PD
+//! made for it. The model's rule checker has to make the same one.
 
 use std::sync::Arc;
 
@@ -118,13 +118,14 @@ struct Expected {
 }
 
 impl PlacementFile {
-    /// Has the model decide each case.
+    /// Runs the model on each case.
     pub(super) fn outcomes(&self) -> Vec<CaseResult> {
         self.cases.iter().map(Case::outcome).collect()
     }
 }
 
 impl Case {
+    /// Compares the model's operator and steps with PD's.
     fn outcome(&self) -> CaseResult {
         let name = self.name.clone();
         let expected = self.expected.as_ref().map_or_else(Vec::new, |expected| {
@@ -140,29 +141,34 @@ impl Case {
         CaseResult { name, status }
     }
 
-    /// The operator that the model makes, and its steps in words; nothing if it makes none.
+    /// The name of the model's operator, then its steps; empty if it makes none. An error names a
+    /// role or constraint that PD does not have.
     fn decide(&self) -> Result<Vec<String>, String> {
         let mut rules = self.rules.iter().map(CaseRule::rule).collect::<Result<Vec<_>, _>>()?;
-        // PD's own rule is there whatever others were written.
+        // PD's default rule exists whatever other rules were written.
         if !rules.iter().any(|rule| rule.name() == ("pd", "default")) {
             rules.push(Rule::default_of(3));
         }
+
         let records = self.stores.iter().map(|store| (StoreId(store.id), store.record()));
-        let held = self.stores.iter().map(|store| (StoreId(store.id), store.region_size_mb));
-        let situation = Situation {
+        let sizes = self.stores.iter().map(|store| (StoreId(store.id), store.region_size_mb));
+        let input = Situation {
             now: NOW,
             knobs: Release::V8_5_7.knobs(),
             stores: records.collect(),
-            held_mib: held.collect(),
+            held_mib: sizes.collect(),
             rules,
         };
-        let operator = situation.next_operator(&self.region());
-        Ok(operator.map_or_else(Vec::new, |(name, steps)| {
-            let steps = steps.iter().map(ToString::to_string);
-            std::iter::once(name.name().to_owned()).chain(steps).collect()
-        }))
+
+        let Some((name, steps)) = input.next_operator(&self.region()) else {
+            return Ok(Vec::new());
+        };
+        let mut lines = vec![name.name().to_owned()];
+        lines.extend(steps.iter().map(ToString::to_string));
+        Ok(lines)
     }
 
+    /// The case's region as PD's cache would have it; it covers all keys.
     fn region(&self) -> RegionInfo {
         let peer = |peer: &CasePeer| Peer {
             id: PeerId(peer.id),
@@ -200,6 +206,7 @@ impl Case {
 }
 
 impl CaseStore {
+    /// PD's record of the store, with a last heartbeat that gives it the case's state.
     fn record(&self) -> StoreRecord {
         let (state, silence) = match self.state {
             CaseState::Up => (StoreState::Up, 0),
@@ -211,12 +218,12 @@ impl CaseStore {
             CaseEngine::Tikv => Engine::TiKv,
             CaseEngine::Tiflash => Engine::TiFlash,
         };
-        let (id, address) = (StoreId(self.id), String::new());
+
         StoreRecord {
             meta: StoreMeta {
-                id,
+                id: StoreId(self.id),
                 engine,
-                address,
+                address: String::new(),
                 labels: self.labels.clone().into_iter().collect(),
             },
             state,
@@ -234,13 +241,13 @@ impl CaseStore {
 }
 
 impl CaseRule {
-    /// The rule, or what PD does not know in it.
+    /// The rule. An error names a role or constraint that PD does not have.
     fn rule(&self) -> Result<Rule, String> {
         let role = RuleRole::ALL.into_iter().find(|role| role.name() == self.role);
-        let constraint = |asked: &CaseConstraint| -> Result<LabelConstraint, String> {
-            let op = LabelOp::ALL.into_iter().find(|op| op.name() == asked.op);
-            let op = op.ok_or_else(|| format!("constraint `{}`", asked.op))?;
-            Ok(LabelConstraint { key: asked.key.clone(), op, values: asked.values.clone() })
+        let constraint = |written: &CaseConstraint| -> Result<LabelConstraint, String> {
+            let op = LabelOp::ALL.into_iter().find(|op| op.name() == written.op);
+            let op = op.ok_or_else(|| format!("constraint `{}`", written.op))?;
+            Ok(LabelConstraint { key: written.key.clone(), op, values: written.values.clone() })
         };
         Ok(Rule {
             group: RuleGroup { id: self.group_id.clone(), index: 0, overrides: false },

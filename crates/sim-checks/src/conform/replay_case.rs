@@ -1,4 +1,5 @@
-//! Re-enacts one case: heartbeats in turn, each answered by a plan that is carried out at once.
+//! Replays one unsafe recovery case: fake stores send heartbeats in turn, and carry out at once the
+//! plans that PD's controller answers with.
 
 use sim::sorted::SortedMap;
 
@@ -18,7 +19,7 @@ use super::{CaseStatus, format};
 /// More heartbeats than any recovery of a case needs.
 const HEARTBEATS_MAX: usize = 1_000;
 
-/// What may go wrong on purpose.
+/// A fault to inject into a replay.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Fault {
     None,
@@ -26,6 +27,7 @@ enum Fault {
     NoForceLeaderAtFirst(StoreId),
 }
 
+/// The course of one replay.
 struct Run {
     stages: Vec<RecoveryStage>,
     /// The plans of each stage, by store.
@@ -33,8 +35,8 @@ struct Run {
     fake_stores: FakeStores,
 }
 
-/// Re-enacts the case itself, with its fault if it has one, and its variants. With each run goes
-/// what came of it.
+/// Replays the case, the case with its fault if it has one, and its variants. Returns the name and
+/// status of each replay.
 pub(super) fn all_runs(case: &Case) -> Vec<(String, CaseStatus)> {
     // The stores of a case carry out whatever PD lists.
     let learners_on_demotion = LearnersOnDemotion::Remove;
@@ -45,12 +47,15 @@ pub(super) fn all_runs(case: &Case) -> Vec<(String, CaseStatus)> {
     {
         let got = vec![format!("refused: {refusal}")];
         let expected = vec!["it is accepted".to_owned()];
-        let refused = Difference { place: "the command".to_owned(), expected, got };
-        return vec![(case.name.clone(), CaseStatus::Failed(vec![refused]))];
+        let difference = Difference { place: "the command".to_owned(), expected, got };
+        return vec![(case.name.clone(), CaseStatus::Failed(vec![difference]))];
     }
+
     let plain = run(case, knobs, Fault::None);
     let mut runs = vec![(case.name.clone(), status(differences(case, &plain)))];
-    runs.extend(faulty_run(case, knobs).map(|status| (format!("{}/script", case.name), status)));
+    if let Some(status) = faulty_run(case, knobs) {
+        runs.push((format!("{}/script", case.name), status));
+    }
     for variant in &case.variants_derived_not_in_test {
         let run = run(case, knobs_of(variant, knobs), Fault::None);
         let name = format!("{}/{}", case.name, variant.variant);
@@ -60,26 +65,29 @@ pub(super) fn all_runs(case: &Case) -> Vec<(String, CaseStatus)> {
 }
 
 fn status(differences: Vec<Difference>) -> CaseStatus {
-    match differences.is_empty() {
-        true => CaseStatus::Passed,
-        false => CaseStatus::Failed(differences),
-    }
+    if differences.is_empty() { CaseStatus::Passed } else { CaseStatus::Failed(differences) }
 }
 
-/// The run in which one store does not become force leader when first asked, if the case tells of
-/// one: by its script, or by the stages that must then follow.
+/// Replays the case with one store that does not become force leader when first asked. `None` if
+/// the case describes no such run, by a script or by the stages that must then follow.
 fn faulty_run(case: &Case, knobs: Knobs) -> Option<CaseStatus> {
     let stages = case.expected.stages_with_fault();
     if stages.is_none() && case.script.is_empty() {
         return None;
     }
-    let named = case.script.iter().find_map(ScriptStep::store_that_does_not_lead);
-    let last = case.initial_reports.keys().next_back().map(|store| StoreId(*store));
-    let Some(store) = named.or(last.filter(|_| case.script.is_empty())) else {
+
+    // A script names the store; without one it is the last.
+    let faulty_store = if case.script.is_empty() {
+        case.initial_reports.keys().next_back().map(|store| StoreId(*store))
+    } else {
+        case.script.iter().find_map(ScriptStep::store_that_does_not_lead)
+    };
+    let Some(store) = faulty_store else {
         return Some(CaseStatus::Skipped(
             "no step says `store N does not become force leader`".into(),
         ));
     };
+
     let got = run(case, knobs, Fault::NoForceLeaderAtFirst(store)).stages;
     let scripted = || {
         let steps = case.script.iter().filter_map(|step| step.expect_stage.map(|stage| stage.0));
@@ -92,25 +100,20 @@ fn faulty_run(case: &Case, knobs: Knobs) -> Option<CaseStatus> {
     Some(status(difference::stages(&place, &expected, beginning).into_iter().collect()))
 }
 
-/// The fixes a variant names: by their pull requests, or all or none of them.
+/// The behaviors of a variant. Its name lists its fixes by pull request, or starts with "both".
 fn knobs_of(variant: &Variant, fixed: Knobs) -> Knobs {
     let has = |fix: &str| variant.variant.contains(fix) || variant.variant.starts_with("both");
-    Knobs {
-        learners_on_demotion: match has("#18760") {
-            true => LearnersOnDemotion::Remove,
-            false => LearnersOnDemotion::Keep,
-        },
-        orphaned_peers: match has("#9554") {
-            true => OrphanedPeers::List,
-            false => OrphanedPeers::Ignore,
-        },
-        ..fixed
-    }
+    let learners_on_demotion =
+        if has("#18760") { LearnersOnDemotion::Remove } else { LearnersOnDemotion::Keep };
+    let orphaned_peers = if has("#9554") { OrphanedPeers::List } else { OrphanedPeers::Ignore };
+    Knobs { learners_on_demotion, orphaned_peers, ..fixed }
 }
 
+/// Runs the case's recovery to its end, and records its stages and plans.
 fn run(case: &Case, knobs: Knobs, mut fault: Fault) -> Run {
     let mut stores = store_table(case);
-    let (mut ids, mut events) = (IdAllocator::starting_at(1), EventLog::default());
+    let mut ids = IdAllocator::starting_at(1);
+    let mut events = EventLog::default();
     let mut recovery = start(case, knobs, &mut stores, &mut events);
     let learners = knobs.learners_on_demotion;
     let mut fake_stores = FakeStores::new(initial_reports(case), recovery.step(), learners);
@@ -125,9 +128,11 @@ fn run(case: &Case, knobs: Knobs, mut fault: Fault) -> Run {
         let env = RecoveryEnv { stores: &stores, ids: &mut ids, events: &mut events };
         let report = fake_stores.report(store).cloned();
         let (plan, _) = recovery.on_store_heartbeat(Millis::ZERO, store, report, env);
+        // This report has completed a round.
         if recovery.step() != step && !recovery.plans().is_empty() {
             plans.push((recovery.stage(), recovery.plans().clone()));
         }
+
         let Some(plan) = plan else { continue };
         fake_stores.carry_out(store, &plan);
         if fault == Fault::NoForceLeaderAtFirst(store) && plan.force_leader.is_some() {
@@ -138,6 +143,7 @@ fn run(case: &Case, knobs: Knobs, mut fault: Fault) -> Run {
     Run { stages: stages(&events), plans, fake_stores }
 }
 
+/// A controller on which the case's command has been started.
 fn start(
     case: &Case,
     knobs: Knobs,
@@ -163,7 +169,7 @@ fn failed_stores(case: &Case) -> Vec<StoreId> {
     case.command.failed_stores.iter().copied().map(StoreId).collect()
 }
 
-/// A store that was never heard from counts as disconnected.
+/// PD's records of the case's stores. One without a heartbeat counts as disconnected.
 fn store_table(case: &Case) -> StoreTable {
     let record = |store: &super::case::CaseStore| StoreRecord {
         meta: StoreMeta {
@@ -205,30 +211,34 @@ fn stages(events: &EventLog) -> Vec<RecoveryStage> {
     stages
 }
 
+/// Compares a replay with the case's expected stages, plans and final reports.
 fn differences(case: &Case, run: &Run) -> Vec<Difference> {
-    let mut all: Vec<Difference> = Vec::new();
-    all.extend(difference::stages("stages", &case.expected.stages(), &run.stages));
-    all.extend(difference::plans(&case.expected.plans(), &run.plans));
+    let mut differences: Vec<Difference> = Vec::new();
+    differences.extend(difference::stages("stages", &case.expected.stages(), &run.stages));
+    differences.extend(difference::plans(&case.expected.plans(), &run.plans));
     for (store, expected) in &case.expected.final_reports {
         let report = run.fake_stores.report(StoreId(*store));
         let got = report.map_or(&[][..], |report| &report.peer_reports);
-        all.extend(difference::reports(StoreId(*store), &peer_reports(expected), got));
+        differences.extend(difference::reports(StoreId(*store), &peer_reports(expected), got));
     }
-    all
+    differences
 }
 
+/// Compares a replay with a variant's expected stages, demotions and final members.
 fn variant_differences(variant: &Variant, run: &Run) -> Vec<Difference> {
-    let mut all: Vec<Difference> = Vec::new();
-    all.extend(difference::stages("stages", &variant.stages(), &run.stages));
+    let mut differences: Vec<Difference> = Vec::new();
+    differences.extend(difference::stages("stages", &variant.stages(), &run.stages));
+
     let plans = run.plans.iter().flat_map(|(_, plans)| plans.values());
     let got = plans.flat_map(|plan| plan.demotes.iter().map(format::demote)).collect();
     let expected = variant.demotes().iter().map(format::demote).collect();
-    all.extend(difference::lines("demotions", expected, got));
+    differences.extend(difference::lines("demotions", expected, got));
+
     for (region, peers) in variant.final_peers() {
         let got = members(&run.fake_stores, region);
         let got = got.map(|got| format::peers(&got)).into_iter().collect();
         let place = format!("members of region {region} in the end");
-        all.extend(difference::lines(place, vec![format::peers(&peers)], got));
+        differences.extend(difference::lines(place, vec![format::peers(&peers)], got));
     }
-    all
+    differences
 }

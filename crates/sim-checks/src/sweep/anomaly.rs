@@ -1,5 +1,9 @@
-//! What a run may find, by name, and what brings it about. Which of it is TiKV's or PD's own
-//! known limit is in [`super::limits`].
+//! Classifies what is wrong with a cluster at the end of a random run. Each violated invariant is
+//! traced to an [`Anomaly`] that names its cause, so that [`super::limits`] can tell the known
+//! limits of TiKV and PD from defects of the simulation.
+//!
+//! A dead peer is a member that will never answer. A store is given up when it is declared failed
+//! for good, and has returned if it runs again afterwards.
 
 use sim::sorted::{SortedMap, SortedSet};
 use std::fmt;
@@ -15,15 +19,14 @@ use sim::{Cluster, DeadReason, RegionId, StoreId};
 
 use super::detection::misled;
 
-/// Something that is not as it should be.
+/// A kind of failure at the end of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Anomaly {
     /// A safety invariant was broken: a defect of this program.
     BrokenInvariant(Invariant),
-    /// A store's process ended on a log that cannot be right, though nobody had come back.
+    /// A store panicked on a contradictory log, although no given-up store had returned.
     Panicked,
-    /// A store that had been given up came back with its old peers, and its process ended on what
-    /// recovery had put in their place.
+    /// A given-up store returned with its old peers, and panicked on the log of their replacements.
     ReturnedStorePanicked,
     /// A region keeps a TiFlash learner that will never answer.
     DeadLearner,
@@ -35,9 +38,9 @@ pub enum Anomaly {
     DeadSurplusVoter,
     /// A member on a store without a record stays, because PD does not send its removal.
     RemovalNotSent,
-    /// A store that is alive is never dialled again, since PD once did not know it.
+    /// A running store stays blacklisted, because PD once did not know it.
     BlacklistedLiveStore,
-    /// A store that is alive is never dialled again, since it once was a Tombstone.
+    /// A running store stays blacklisted, because it once was a Tombstone.
     BuriedStoreReturned,
     /// A recovery failed although every store that it counted on was there, until those that had
     /// not reported were restarted.
@@ -46,7 +49,7 @@ pub enum Anomaly {
     RecoveryFailed,
     /// PD marked a store as Tombstone that was being drained and still had peers.
     DrainedStoreBuried,
-    /// A region that a recovery made anew is older to PD than the one it replaced.
+    /// PD rejects a region that a recovery has created, as older than the one that it replaced.
     RecreatedRegionIgnored,
     /// An operator that ran on during a recovery gave a region its quorum back, so that the
     /// recovery left the members that it had destroyed.
@@ -54,33 +57,33 @@ pub enum Anomaly {
     /// An operator that ran on during a recovery moved a region to a store that had reported
     /// already. No report had the region, and the recovery made an empty one with its keys.
     MovedDuringRecovery,
-    /// A learner knows of members that no voter knows of, and PD goes by it.
+    /// A learner has a newer member list than any voter, and PD's recovery goes by that.
     JudgedByLearner,
-    /// A region counts on a voter that its store has destroyed, and so does PD.
+    /// A region's quorum includes a voter that its store has destroyed, and PD counts it as alive.
     CountsOnDestroyed,
     /// A recovery that detects failed stores by itself named none for a region which only has to
     /// leave its joint state, and TiKV saw a quorum there.
     JointUndetected,
-    /// A recovery that detects failed stores by itself took a live one for failed, since it has yet
-    /// to make a peer of another region; its vote is held against whoever asked for it.
+    /// A recovery with `--auto-detect` took a live store for failed, since that had yet to create
+    /// a peer of another region. The store's vote then fails the force leader's election.
     OrphanCountsAsFailed,
-    /// A peer that missed its removal, and whom nobody left can tell, keeps a new one away.
+    /// A peer has missed its removal and no store can tell it, so it blocks a new peer's keys.
     LeftoverUntold,
     /// A recovery took a Region back to an epoch before a store's tombstone of it, so that store
     /// refuses a new peer.
     NewerTombstone,
-    /// `tikv-ctl` took a peer that was still a member, or recreated a Region that had replicas.
+    /// `tikv-ctl` removed a peer that was still a member, or recreated a Region that had replicas.
     TikvCtlMisused,
     /// A recovery never came to its end.
     RecoveryStuck,
     /// A table never got the TiFlash replicas that live stores suffice for.
     TableUnavailable,
-    /// Keys that no region with a leader has.
+    /// Some keys belong to no region that has a leader.
     KeysWithoutLeader,
     /// A store that PD knows is resolved again and again without success.
     KnownStoreUnresolved,
     OperatorStuck,
-    /// A region sleeps without a leader.
+    /// A region hibernates without a leader.
     RegionAsleep,
     /// A resolve loop still runs for a store whose record was erased.
     LoopForErasedStore,
@@ -124,61 +127,63 @@ impl Anomaly {
     }
 }
 
-/// A finding and where it was made.
+/// An anomaly, and where it occurred.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Found {
-    pub finding: Anomaly,
-    /// The witness, e.g. `region 10 keeps 13 on store 4, which is a Tombstone`.
-    pub what: String,
+    pub anomaly: Anomaly,
+    /// The details, e.g. `region 10 keeps 13 on store 4, which is a Tombstone`.
+    pub details: String,
 }
 
 impl fmt::Display for Found {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}: {}", self.finding.name(), self.what)
+        write!(f, "{}: {}", self.anomaly.name(), self.details)
     }
 }
 
-/// Within this time after PD forgot all regions its cache may not be whole again: a sleeping leader
-/// reports at its stale check, each five minutes.
+/// How long PD's region cache may stay incomplete after a reset: a hibernated leader reports only
+/// after its stale check, every five minutes.
 const REFILL_MS: u64 = STALE_CHECK_MS + PD_HEARTBEAT_MS;
 
-/// All that is wrong with a cluster that has had its time. What follows from another finding is
-/// left to that one.
+/// The anomalies of a cluster that has had time to converge. A violation that only follows from
+/// another one is left out.
 pub(super) fn judge(cluster: &Cluster) -> Vec<Found> {
-    let broken = cluster.broken_invariants().iter();
-    let mut found: Vec<Found> = broken
-        .map(|broken| Found {
-            finding: Anomaly::BrokenInvariant(broken.invariant),
-            what: broken.to_string(),
-        })
-        .collect();
-    found.extend(panics(cluster));
-    let unmet = invariants::unmet(cluster);
-    let roots = Roots::of(cluster, &unmet);
-    for broken in &unmet {
-        let what = broken.to_string();
-        match roots.explain(cluster, broken) {
-            Some(Explained::By(finding)) => found.push(Found { finding, what }),
-            Some(Explained::ByAnother) => {}
-            None => found.push(Found { finding: finding_of(broken, cluster), what }),
-        }
+    let mut findings = Vec::new();
+    for violation in cluster.broken_invariants() {
+        let anomaly = Anomaly::BrokenInvariant(violation.invariant);
+        findings.push(Found { anomaly, details: violation.to_string() });
     }
-    found.extend(tombstone_while_drained(cluster));
-    found.extend(loops_for_erased(cluster));
-    found.extend(invariants::replaced_while_moved(cluster).into_iter().map(|[a, b]| Found {
-        finding: match roots.outlived.contains(&a) || roots.outlived.contains(&b) {
-            _ if cluster.is_edited(a) || cluster.is_edited(b) => Anomaly::TikvCtlMisused,
-            true => Anomaly::BuriedStoreReturned,
-            false => Anomaly::MovedDuringRecovery,
-        },
-        what: format!("regions {a} and {b} share keys"),
-    }));
-    found
+    findings.extend(panics(cluster));
+
+    let liveness_violations = invariants::unmet(cluster);
+    let root_causes = Roots::of(cluster, &liveness_violations);
+    for violation in &liveness_violations {
+        let anomaly = match root_causes.explain(cluster, violation) {
+            Some(Explained::By(anomaly)) => anomaly,
+            Some(Explained::ByAnother) => continue,
+            None => finding_of(violation, cluster),
+        };
+        findings.push(Found { anomaly, details: violation.to_string() });
+    }
+
+    findings.extend(tombstone_while_drained(cluster));
+    findings.extend(loops_for_erased(cluster));
+    for [a, b] in invariants::replaced_while_moved(cluster) {
+        let anomaly = if cluster.is_edited(a) || cluster.is_edited(b) {
+            Anomaly::TikvCtlMisused
+        } else if root_causes.outlived.contains(&a) || root_causes.outlived.contains(&b) {
+            Anomaly::BuriedStoreReturned
+        } else {
+            Anomaly::MovedDuringRecovery
+        };
+        findings.push(Found { anomaly, details: format!("regions {a} and {b} share keys") });
+    }
+    findings
 }
 
 /// Whether the Region's running operator is one that PD did not send.
-fn is_removal_unsent(cluster: &Cluster, broken: &Broken) -> bool {
-    let operator = broken.region.and_then(|region| cluster.pd().operator(region));
+fn is_removal_unsent(cluster: &Cluster, violation: &Broken) -> bool {
+    let operator = violation.region.and_then(|region| cluster.pd().operator(region));
     operator.is_some_and(|operator| {
         cluster.events().iter().any(|event| {
             matches!(event.kind, EventKind::OperatorNotSent { .. })
@@ -187,30 +192,33 @@ fn is_removal_unsent(cluster: &Cluster, broken: &Broken) -> bool {
     })
 }
 
-fn finding_of(broken: &Broken, cluster: &Cluster) -> Anomaly {
-    match broken.invariant {
-        Invariant::NoDeadPeers if was_repaired_by_operator(cluster, broken.region) => {
+/// The anomaly for a violation that no root cause explains. For a dead peer it names the reason
+/// why PD has not removed it.
+fn finding_of(violation: &Broken, cluster: &Cluster) -> Anomaly {
+    match violation.invariant {
+        Invariant::NoDeadPeers if was_repaired_by_operator(cluster, violation.region) => {
             Anomaly::OperatorDuringRecovery
         }
-        Invariant::NoDeadPeers if is_removal_unsent(cluster, broken) => Anomaly::RemovalNotSent,
-        Invariant::NoDeadPeers if has_dead_surplus_voter(cluster, broken.region) => {
+        Invariant::NoDeadPeers if is_removal_unsent(cluster, violation) => Anomaly::RemovalNotSent,
+        Invariant::NoDeadPeers if has_dead_surplus_voter(cluster, violation.region) => {
             Anomaly::DeadSurplusVoter
         }
-        Invariant::NoDeadPeers if is_kept_away(cluster, broken) => Anomaly::LeftoverUntold,
-        Invariant::NoDeadPeers if is_tiflash(cluster, broken.store) => {
-            match a_recovery_failed(cluster) {
-                true => Anomaly::DeadAfterFailedRecovery,
-                false => Anomaly::DeadLearner,
+        Invariant::NoDeadPeers if is_kept_away(cluster, violation) => Anomaly::LeftoverUntold,
+        Invariant::NoDeadPeers if is_tiflash(cluster, violation.store) => {
+            if a_recovery_failed(cluster) {
+                Anomaly::DeadAfterFailedRecovery
+            } else {
+                Anomaly::DeadLearner
             }
         }
-        Invariant::NoDeadPeers if meets_newer_tombstone(cluster, broken.region) => {
+        Invariant::NoDeadPeers if meets_newer_tombstone(cluster, violation.region) => {
             Anomaly::NewerTombstone
         }
         Invariant::NoDeadPeers => Anomaly::DeadPeer,
         Invariant::TablesAvailable => Anomaly::TableUnavailable,
-        Invariant::EveryKeyLed => why_unled(cluster, broken.region),
+        Invariant::EveryKeyLed => why_unled(cluster, violation.region),
         Invariant::KnownStoresResolve => Anomaly::KnownStoreUnresolved,
-        Invariant::NoLiveStoreBlacklisted => match broken.store {
+        Invariant::NoLiveStoreBlacklisted => match violation.store {
             Some(store) => not_dialled(cluster, store),
             None => Anomaly::BuriedStoreReturned,
         },
@@ -228,10 +236,11 @@ fn finding_of(broken: &Broken, cluster: &Cluster) -> Anomaly {
         | Invariant::JointByConfChange
         | Invariant::DestroyedStaysAway
         | Invariant::PdNotAhead
-        | Invariant::AcknowledgedKept => Anomaly::BrokenInvariant(broken.invariant),
+        | Invariant::AcknowledgedKept => Anomaly::BrokenInvariant(violation.invariant),
     }
 }
 
+/// The reason why a region has no leader.
 fn why_unled(cluster: &Cluster, region: Option<RegionId>) -> Anomaly {
     if is_judged_by_learner(cluster, region) {
         return Anomaly::JudgedByLearner;
@@ -254,8 +263,8 @@ fn a_recovery_failed(cluster: &Cluster) -> bool {
     )
 }
 
-/// Whether the region has more voters than the rules ask for, and one of them is dead, or on an
-/// Offline store: PD gets no further than that.
+/// Whether the region has more voters than `max-replicas`, and one of them is dead or on an Offline
+/// store. PD cannot repair that.
 fn has_dead_surplus_voter(cluster: &Cluster, region: Option<RegionId>) -> bool {
     let Some(region) = region.and_then(|id| cluster.newest_region(id)) else { return false };
     let voters = || region.peers.iter().filter(|peer| peer.role == PeerRole::Voter);
@@ -265,24 +274,26 @@ fn has_dead_surplus_voter(cluster: &Cluster, region: Option<RegionId>) -> bool {
     };
     let is_stuck =
         |peer: &Peer| cluster.dead_reason(region.id, *peer).is_some() || is_offline(peer.store);
-    cluster.pd().max_replicas() < voters().count() as u64 && voters().any(is_stuck)
+    voters().count() as u64 > cluster.pd().max_replicas() && voters().any(is_stuck)
 }
 
 /// Whether a recovery destroyed a member of the region and proposed no demotion there afterwards,
 /// since an operator had changed its members meanwhile.
 fn was_repaired_by_operator(cluster: &Cluster, region: Option<RegionId>) -> bool {
-    let Some(members) = region.and_then(|id| cluster.newest_region(id)) else { return false };
+    let Some(region) = region.and_then(|id| cluster.newest_region(id)) else { return false };
     let events = cluster.events();
-    let destroys = |kind: &EventKind| {
+    let destroys_member = |kind: &EventKind| {
         matches!(kind, EventKind::PeerDestroyed { peer, why: DestroyReason::Recovery, .. }
-            if members.peer(*peer).is_some())
+            if region.peer(*peer).is_some())
     };
-    let Some(destroyed) = events.iter().rposition(|event| destroys(&event.kind)) else {
+    let Some(destruction) = events.iter().rposition(|event| destroys_member(&event.kind)) else {
         return false;
     };
-    let rest = || events[destroyed..].iter().map(|event| &event.kind);
-    let mut meanwhile = rest().take_while(|kind| !ends_recovery(kind));
-    meanwhile.any(|kind| changes(kind, members.id)) && !rest().any(|kind| demotes(kind, members.id))
+
+    let later_events = || events[destruction..].iter().map(|event| &event.kind);
+    let mut during_recovery = later_events().take_while(|kind| !ends_recovery(kind));
+    during_recovery.any(|kind| changes(kind, region.id))
+        && !later_events().any(|kind| demotes(kind, region.id))
 }
 
 fn ends_recovery(kind: &EventKind) -> bool {
@@ -297,7 +308,7 @@ fn changes(kind: &EventKind, id: RegionId) -> bool {
     matches!(kind, EventKind::MembershipChanged { region, .. } if region.id == id)
 }
 
-/// Whether the newest of the region's peers in service is a learner, and no voter knows as much.
+/// Whether a running TiFlash learner has a newer epoch of the region than any running TiKV peer.
 fn is_judged_by_learner(cluster: &Cluster, region: Option<RegionId>) -> bool {
     let Some(region) = region else { return false };
     let newest_on = |engine| {
@@ -305,11 +316,11 @@ fn is_judged_by_learner(cluster: &Cluster, region: Option<RegionId>) -> bool {
         let running = stores.filter(|store| store.is_running());
         running.filter_map(|store| store.peer(region)).map(|peer| peer.region().epoch).max()
     };
-    newest_on(Engine::TiKv) < newest_on(Engine::TiFlash)
+    newest_on(Engine::TiFlash) > newest_on(Engine::TiKv)
 }
 
-/// Whether a peer of another region has keys of this one on the store, is led by nobody, and would
-/// not be told that it is removed.
+/// Whether a stale peer of another region keeps the dead peer from being created on its store: it
+/// has overlapping keys, no leader, and no way to learn of its removal.
 fn is_kept_away(cluster: &Cluster, dead: &Broken) -> bool {
     let region = dead.region.and_then(|id| cluster.newest_region(id));
     let store = dead.store.and_then(|id| cluster.store(id)).filter(|store| store.is_running());
@@ -326,192 +337,211 @@ fn is_kept_away(cluster: &Cluster, dead: &Broken) -> bool {
 /// Whether a member cannot be created, because its store has destroyed an earlier peer at a later
 /// epoch than the Region has now. PD keeps the other dead members while it waits for that one.
 fn meets_newer_tombstone(cluster: &Cluster, region: Option<RegionId>) -> bool {
-    let Some(now) = region.and_then(|id| cluster.newest_region(id)) else { return false };
-    // A peer that is still listed is in the present epoch in any case.
+    let Some(current) = region.and_then(|id| cluster.newest_region(id)) else { return false };
     let was_member_later = |destroyed| {
-        let is_later =
-            |epoch| now.epoch < epoch || now.epoch == epoch && now.peer(destroyed).is_none();
+        // The current epoch counts only if it no longer lists the peer.
+        let is_later = |epoch| {
+            epoch > current.epoch || (epoch == current.epoch && current.peer(destroyed).is_none())
+        };
         cluster.events().iter().any(|event| {
             matches!(&event.kind, EventKind::MembershipChanged { region, .. }
-                if region.id == now.id && is_later(region.epoch)
+                if region.id == current.id && is_later(region.epoch)
                     && region.peer(destroyed).is_some())
         })
     };
-    now.peers.iter().any(|member| {
-        let store = cluster.store(member.store).filter(|store| store.is_running());
-        let store = store.filter(|store| store.peer(now.id).is_none());
-        let destroyed = store.and_then(|store| store.tombstone_of(now.id));
-        destroyed.is_some_and(was_member_later)
+    current.peers.iter().any(|member| {
+        let Some(store) = cluster.store(member.store) else { return false };
+        store.is_running()
+            && store.peer(current.id).is_none()
+            && store.tombstone_of(current.id).is_some_and(was_member_later)
     })
 }
 
-/// Whether the voters that are there make no majority, but would with those that live stores have
+/// Whether the live voters are no majority, but would be with those that running stores have
 /// destroyed.
 fn counts_on_destroyed(cluster: &Cluster, region: Option<RegionId>) -> bool {
     let Some(region) = region.and_then(|id| cluster.newest_region(id)) else { return false };
     let voters = || region.peers.iter().filter(|peer| peer.role == PeerRole::Voter);
     let reason = |peer: &&Peer| cluster.dead_reason(region.id, **peer);
-    let here = voters().filter(|peer| reason(peer).is_none()).count();
-    let destroyed = voters().filter(|peer| reason(peer) == Some(DeadReason::NoPeerOnStore));
-    let all = voters().count();
-    2 * here <= all && all < 2 * (here + destroyed.count())
+    let live = voters().filter(|peer| reason(peer).is_none()).count();
+    let destroyed = voters().filter(|peer| reason(peer) == Some(DeadReason::NoPeerOnStore)).count();
+    let is_majority = |count: usize| 2 * count > voters().count();
+    !is_majority(live) && is_majority(live + destroyed)
 }
 
 /// Whether another store blacklisted this one because PD did not know it.
-fn was_unknown(cluster: &Cluster, dead: StoreId) -> bool {
+fn was_unknown(cluster: &Cluster, store: StoreId) -> bool {
     cluster.events().iter().any(|event| {
-        let (verdict, answer) = (ResolveVerdict::Blacklisted, GetStoreError::NotFound);
-        matches!(&event.kind, EventKind::ResolveFailed { target, error, verdict: made, .. }
-            if *target == dead && *error == answer && *made == verdict)
+        matches!(&event.kind, EventKind::ResolveFailed {
+            target,
+            error: GetStoreError::NotFound,
+            verdict: ResolveVerdict::Blacklisted,
+            ..
+        } if *target == store)
     })
 }
 
-/// Why a store that runs is on a blacklist.
+/// The reason why a running store is on a blacklist.
 fn not_dialled(cluster: &Cluster, store: StoreId) -> Anomaly {
-    match was_unknown(cluster, store) {
-        true => Anomaly::BlacklistedLiveStore,
-        false => Anomaly::BuriedStoreReturned,
+    if was_unknown(cluster, store) {
+        Anomaly::BlacklistedLiveStore
+    } else {
+        Anomaly::BuriedStoreReturned
     }
 }
 
-/// Stores that are being drained and run, and are on the blacklist of one that PD counts on.
+/// The running Offline stores that a store in service has blacklisted.
 fn fading(cluster: &Cluster) -> SortedSet<StoreId> {
     let state = |store: StoreId| cluster.pd().stores().get(&store).map(|record| record.state);
-    let counts = |store: &&Store| {
-        store.is_running() && state(store.id()).is_some_and(|at| at != StoreState::Tombstone)
+    let is_in_service = |store: &&Store| {
+        store.is_running() && state(store.id()).is_some_and(|state| state != StoreState::Tombstone)
     };
-    let runs = |id: &StoreId| cluster.store(*id).is_some_and(Store::is_running);
-    let listed = cluster.stores().filter(counts).flat_map(|store| store.client().blacklist());
-    listed.filter(|id| state(*id) == Some(StoreState::Offline) && runs(id)).collect()
+    let is_running = |id: &StoreId| cluster.store(*id).is_some_and(Store::is_running);
+    let in_service = cluster.stores().filter(is_in_service);
+    let blacklisted = in_service.flat_map(|store| store.client().blacklist());
+    blacklisted.filter(|id| state(*id) == Some(StoreState::Offline) && is_running(id)).collect()
 }
 
-/// What other failures follow from.
+/// The conditions in a cluster from which other violations follow.
 struct Roots {
-    /// Live stores that somebody never dials again.
+    /// Running stores that another store has blacklisted.
     unheard: SortedSet<StoreId>,
-    /// Stores that are being drained, which somebody never dials again either.
+    /// Running Offline stores that another store has blacklisted.
     fading: SortedSet<StoreId>,
-    /// Stores that were let in again after their record had been erased.
+    /// Given-up stores that run again, or that PD has admitted again.
     returned: SortedSet<StoreId>,
     /// Whether the last recovery has failed and counted on one of these.
     failed_with_returned: bool,
-    /// Regions that PD takes for stale, and those that it takes for newer.
+    /// Regions that PD rejects as stale, and the replaced ones that it keeps instead.
     ignored: SortedSet<RegionId>,
     /// Regions that keep a dead peer.
     with_dead_peers: SortedSet<RegionId>,
     /// Those of them with a dead peer on TiFlash.
     learners: SortedSet<RegionId>,
-    /// Regions that nobody leads.
+    /// Regions without a leader.
     unled: SortedSet<RegionId>,
-    /// Regions that a recovery has replaced, although a store that it did without led them.
+    /// Regions that a recovery has replaced, although they had a leader on a Tombstone store.
     outlived: SortedSet<RegionId>,
 }
 
-/// Why a failure needs no name of its own.
+/// How a root cause accounts for a violation.
 enum Explained {
-    /// It is one of the ways in which a known limit shows.
+    /// The violation is a symptom of this anomaly.
     By(Anomaly),
-    /// It follows from a failure that is found as well.
+    /// The violation follows from another one, which is reported itself.
     ByAnother,
 }
 
 impl Roots {
-    fn of(cluster: &Cluster, unmet: &[Broken]) -> Roots {
-        let of_invariant =
-            |invariant| unmet.iter().filter(move |broken| broken.invariant == invariant);
-        let unheard: SortedSet<StoreId> = of_invariant(Invariant::NoLiveStoreBlacklisted)
-            .filter_map(|broken| broken.store)
-            .collect();
-        let regions =
-            |invariant| of_invariant(invariant).filter_map(|broken| broken.region).collect();
-        let (with_dead_peers, unled) =
-            (regions(Invariant::NoDeadPeers), regions(Invariant::EveryKeyLed));
-        let (returned, ignored) = (returned(cluster), ignored(cluster));
-        let failed_with_returned = cluster.pd().recovery().stage() == RecoveryStage::Failed
-            && recovery_counts_on_the_past(cluster);
-        let on_tiflash = |dead: &&Broken| is_tiflash(cluster, dead.store);
-        let learners = of_invariant(Invariant::NoDeadPeers).filter(on_tiflash);
-        let learners = learners.filter_map(|dead| dead.region).collect();
+    /// Finds the root causes, given the violated liveness invariants.
+    fn of(cluster: &Cluster, violations: &[Broken]) -> Roots {
+        let violations_of =
+            |invariant| violations.iter().filter(move |violation| violation.invariant == invariant);
+        let regions_violating =
+            |invariant| violations_of(invariant).filter_map(|violation| violation.region).collect();
+        let blacklisted = violations_of(Invariant::NoLiveStoreBlacklisted);
+        let dead_on_tiflash = violations_of(Invariant::NoDeadPeers)
+            .filter(|violation| is_tiflash(cluster, violation.store));
+        let has_recovery_failed = cluster.pd().recovery().stage() == RecoveryStage::Failed;
         Roots {
-            unheard,
+            unheard: blacklisted.filter_map(|violation| violation.store).collect(),
             fading: fading(cluster),
-            returned,
-            failed_with_returned,
-            ignored,
-            with_dead_peers,
-            learners,
-            unled,
+            returned: returned(cluster),
+            failed_with_returned: has_recovery_failed && recovery_counts_on_the_past(cluster),
+            ignored: ignored(cluster),
+            with_dead_peers: regions_violating(Invariant::NoDeadPeers),
+            learners: dead_on_tiflash.filter_map(|violation| violation.region).collect(),
+            unled: regions_violating(Invariant::EveryKeyLed),
             outlived: outlived(cluster),
         }
     }
 
-    fn explain(&self, cluster: &Cluster, broken: &Broken) -> Option<Explained> {
-        let is_of_table = broken.invariant == Invariant::TablesAvailable;
-        let Some(region) = broken.region else {
-            // PD knows no region of the table, or could not make one of the keys.
-            if let Some(finding) = self.drives_out(cluster).filter(|_| is_of_table) {
-                return Some(Explained::By(finding));
-            }
-            let has_failed = cluster.pd().recovery().stage() == RecoveryStage::Failed;
-            let follows = match is_of_table {
-                true => !self.unled.is_empty(),
-                false => broken.invariant == Invariant::EveryKeyLed && has_failed,
-            };
-            return follows.then_some(Explained::ByAnother);
+    /// How a root cause accounts for a liveness violation; `None` if none does.
+    fn explain(&self, cluster: &Cluster, violation: &Broken) -> Option<Explained> {
+        let Some(region) = violation.region else {
+            return self.explain_without_region(cluster, violation.invariant);
         };
         if cluster.is_edited(region) {
             return Some(Explained::By(Anomaly::TikvCtlMisused));
         }
-        // Only PD still has this region of the table.
-        let is_lost = is_of_table && cluster.newest_region(region).is_none();
-        if (broken.invariant == Invariant::EveryKeyLed || is_lost) && self.failed_with_returned {
+        let is_about_table = violation.invariant == Invariant::TablesAvailable;
+        let is_only_in_pd = is_about_table && cluster.newest_region(region).is_none();
+        let lacks_leader = violation.invariant == Invariant::EveryKeyLed;
+        if (lacks_leader || is_only_in_pd) && self.failed_with_returned {
             return Some(Explained::By(Anomaly::BuriedStoreReturned));
         }
-        let members = cluster.newest_region(region).map(|region| region.peers.clone());
-        let members = members.unwrap_or_default();
-        let is_on = |stores: &SortedSet<StoreId>| members.iter().any(|p| stores.contains(&p.store));
-        if is_on(&self.unheard) {
+
+        // A member is on a blacklisted or returned store.
+        let members = cluster.newest_region(region).map_or(&[][..], |region| &region.peers);
+        let has_member_on =
+            |stores: &SortedSet<StoreId>| members.iter().any(|peer| stores.contains(&peer.store));
+        if has_member_on(&self.unheard) {
             return Some(Explained::ByAnother);
         }
         if let Some(member) = members.iter().find(|member| self.fading.contains(&member.store)) {
             return Some(Explained::By(not_dialled(cluster, member.store)));
         }
         let is_brought_back = !self.returned.is_empty() && cluster.may_have_two_leaders(region);
-        if is_on(&self.returned) || is_brought_back || is_contested(cluster, region) {
+        if has_member_on(&self.returned) || is_brought_back || is_contested(cluster, region) {
             return Some(Explained::By(Anomaly::BuriedStoreReturned));
         }
+
+        // The region competes with one from before or after a recovery.
         if self.ignored.contains(&region) {
             return Some(Explained::By(Anomaly::RecreatedRegionIgnored));
         }
         if self.outlived.contains(&region) {
             return Some(Explained::By(Anomaly::BuriedStoreReturned));
         }
-        if broken.invariant == Invariant::NoDeadPeers && self.waits_for_learner(cluster, broken) {
+
+        // The region has another violation, which is reported instead.
+        if violation.invariant == Invariant::NoDeadPeers
+            && self.waits_for_learner(cluster, violation)
+        {
             return Some(Explained::ByAnother);
         }
-        let is_root = self.with_dead_peers.contains(&region) || self.unled.contains(&region);
-        (is_of_table && (is_root || self.is_outdated(cluster, region)))
-            .then_some(Explained::ByAnother)
+        let is_reported = self.with_dead_peers.contains(&region) || self.unled.contains(&region);
+        if is_about_table && (is_reported || self.is_outdated(cluster, region)) {
+            return Some(Explained::ByAnother);
+        }
+        None
+    }
+
+    /// The same for a violation that names no region: PD knows no region of a table, or a failed
+    /// recovery has left keys without one.
+    fn explain_without_region(&self, cluster: &Cluster, invariant: Invariant) -> Option<Explained> {
+        if invariant == Invariant::TablesAvailable {
+            if let Some(anomaly) = self.drives_out(cluster) {
+                return Some(Explained::By(anomaly));
+            }
+            return (!self.unled.is_empty()).then_some(Explained::ByAnother);
+        }
+        let has_recovery_failed = cluster.pd().recovery().stage() == RecoveryStage::Failed;
+        (invariant == Invariant::EveryKeyLed && has_recovery_failed).then_some(Explained::ByAnother)
     }
 
     /// Whether PD keeps an old Region only because the one that has its keys now has no leader to
     /// report it.
     fn is_outdated(&self, cluster: &Cluster, id: RegionId) -> bool {
         let Some(old) = cluster.pd().region(id) else { return false };
-        let mut unled = self.unled.iter().filter_map(|unled| cluster.newest_region(*unled));
-        cluster.leader_of(id).is_none() && unled.any(|new| new.overlaps(&old.region))
+        let mut leaderless = self.unled.iter().filter_map(|id| cluster.newest_region(*id));
+        cluster.leader_of(id).is_none() && leaderless.any(|new| new.overlaps(&old.region))
     }
 
-    /// Why PD does not know a region that is led: it prefers others of its keys, which were brought
-    /// back, be it for a while only, or which it had kept.
+    /// Why PD's cache lacks a region that has a leader: PD prefers other regions with the same
+    /// keys, which a returned store has brought back, or which PD kept in its storage.
     fn drives_out(&self, cluster: &Cluster) -> Option<Anomaly> {
-        let led = cluster.region_ids().filter(|id| cluster.leader_of(*id).is_some());
-        let mut unknown = led.filter(|id| cluster.pd().region(*id).is_none());
-        unknown.find_map(|id| match self.ignored.contains(&id) {
-            true if self.returned.is_empty() => Some(Anomaly::RecreatedRegionIgnored),
-            true => Some(Anomaly::BuriedStoreReturned),
-            false => is_contested(cluster, id).then_some(Anomaly::BuriedStoreReturned),
-        })
+        let with_leader = cluster.region_ids().filter(|id| cluster.leader_of(*id).is_some());
+        for id in with_leader.filter(|id| cluster.pd().region(*id).is_none()) {
+            let is_rejected = self.ignored.contains(&id);
+            if is_rejected && self.returned.is_empty() {
+                return Some(Anomaly::RecreatedRegionIgnored);
+            }
+            if is_rejected || is_contested(cluster, id) {
+                return Some(Anomaly::BuriedStoreReturned);
+            }
+        }
+        None
     }
 
     /// Whether a member on TiKV is one too many, and stays since a TiFlash learner of the region is
@@ -523,34 +553,35 @@ impl Roots {
     }
 }
 
-/// Stores that were given up and were started again, or that PD counts on nevertheless.
+/// Given-up stores that were started again, or that PD has a live record of again.
 pub(super) fn returned(cluster: &Cluster) -> SortedSet<StoreId> {
     let records = cluster.pd().stores();
     let is_tombstone = |record: &StoreRecord| record.state == StoreState::Tombstone;
-    let counts = |store: &StoreId| records.get(store).is_some_and(|record| !is_tombstone(record));
-    cluster.given_up().filter(counts).chain(cluster.returned()).collect()
+    let is_admitted =
+        |store: &StoreId| records.get(store).is_some_and(|record| !is_tombstone(record));
+    cluster.given_up().filter(is_admitted).chain(cluster.returned()).collect()
 }
 
-/// Whether the recovery waits for a store that tells of what was replaced.
+/// Whether the recovery takes reports from a store with peers that an earlier one has replaced.
 pub(super) fn recovery_counts_on_the_past(cluster: &Cluster) -> bool {
-    let past = witnesses_of_the_past(cluster);
-    cluster.pd().recovery().progress().any(|(store, _)| past.contains(&store))
+    let stale_stores = witnesses_of_the_past(cluster);
+    cluster.pd().recovery().progress().any(|(store, _)| stale_stores.contains(&store))
 }
 
-/// Stores that tell a recovery of what was replaced: those that returned, and all that have taken
-/// peers of their regions since.
+/// The stores with peers that a recovery has replaced: those that returned, and all that have
+/// received peers of their regions since.
 fn witnesses_of_the_past(cluster: &Cluster) -> SortedSet<StoreId> {
-    let mut witnesses = returned(cluster);
-    if !witnesses.is_empty() {
-        let has_one = |store: &&Store| {
+    let mut stores = returned(cluster);
+    if !stores.is_empty() {
+        let has_replaced_peer = |store: &&Store| {
             store.peers().any(|peer| cluster.may_have_two_leaders(peer.region_id()))
         };
-        witnesses.extend(cluster.stores().filter(has_one).map(Store::id));
+        stores.extend(cluster.stores().filter(has_replaced_peer).map(Store::id));
     }
-    witnesses
+    stores
 }
 
-/// Whether a store has a region of the same keys that a recovery replaced and that came back.
+/// Whether a region that a recovery has replaced is back on some store, and overlaps this one.
 fn is_contested(cluster: &Cluster, region: RegionId) -> bool {
     let Some(newest) = cluster.newest_region(region) else { return false };
     let mut peers = cluster.stores().flat_map(|store| store.peers());
@@ -560,100 +591,108 @@ fn is_contested(cluster: &Cluster, region: RegionId) -> bool {
     })
 }
 
-/// Regions that PD does not take up since it has one of their range with a greater version, which a
-/// recovery has replaced and nobody leads, or has it of the same region; and the latter.
+/// The regions whose heartbeats PD rejects, together with the cached regions that cause this: the
+/// same region, or overlapping ones without a leader, with a greater version from before a
+/// recovery.
 /// PD: `PreCheckPutRegion`.
 fn ignored(cluster: &Cluster) -> SortedSet<RegionId> {
-    // PD may have lost its leader in between: what is made anew is there by then.
-    let is_replacing = |kind: &EventKind| {
+    // An empty region counts too: PD may have lost its leader before the recovery's cache reset.
+    let replaces_regions = |kind: &EventKind| {
         matches!(kind, EventKind::RegionCacheReset | EventKind::EmptyRegionCreated(_))
     };
-    if !cluster.events().iter().any(|event| is_replacing(&event.kind)) {
-        return SortedSet::new();
+    let mut rejected = SortedSet::new();
+    if !cluster.events().iter().any(|event| replaces_regions(&event.kind)) {
+        return rejected;
     }
-    let led = cluster.region_ids().filter_map(|id| cluster.leader_of(id));
-    led.flat_map(|leader| {
-        let new = leader.region();
-        let overlapping = cluster.pd().regions_in(&new.start, &new.end);
-        let is_replaced = |old: &RegionId| *old == new.id || cluster.leader_of(*old).is_none();
-        let old: Vec<_> = overlapping.filter(|old| is_replaced(&old.id())).collect();
-        let is_stale = old.iter().any(|old| new.epoch.version < old.epoch().version);
-        let ids = old.iter().map(|old| old.id()).chain([new.id]);
-        ids.filter(|_| is_stale).collect::<Vec<_>>()
-    })
-    .collect()
-}
 
-/// Stores whose process ended on a contradiction. Where a recovery replaced members that live on,
-/// a region has two logs, and whoever has one may well meet the other.
-fn panics(cluster: &Cluster) -> Vec<Found> {
-    let mut found = Vec::new();
-    for event in cluster.events() {
-        if let EventKind::StorePanicked { store, region, .. } = &event.kind {
-            let finding = match cluster.may_have_two_leaders(*region) {
-                true if cluster.is_edited(*region) => Anomaly::TikvCtlMisused,
-                true => Anomaly::ReturnedStorePanicked,
-                false => Anomaly::Panicked,
-            };
-            let what = format!("store {store} ended on the log of region {region}");
-            found.push(Found { finding, what });
+    for leader in cluster.region_ids().filter_map(|id| cluster.leader_of(id)) {
+        let new = leader.region();
+        let is_replaced = |id: RegionId| id == new.id || cluster.leader_of(id).is_none();
+        let overlapping = cluster.pd().regions_in(&new.start, &new.end);
+        let replaced: Vec<_> = overlapping.filter(|old| is_replaced(old.id())).collect();
+        if replaced.iter().any(|old| old.epoch().version > new.epoch.version) {
+            rejected.extend(replaced.iter().map(|old| old.id()));
+            rejected.insert(new.id);
         }
     }
-    found
+    rejected
 }
 
-/// Stores that were Offline and became Tombstones while they had peers.
+/// One finding for each store panic. These are expected where a recovery has replaced members that
+/// still run: the region then has two logs, which may contradict each other.
+fn panics(cluster: &Cluster) -> Vec<Found> {
+    let mut findings = Vec::new();
+    for event in cluster.events() {
+        if let EventKind::StorePanicked { store, region, .. } = &event.kind {
+            let anomaly = if !cluster.may_have_two_leaders(*region) {
+                Anomaly::Panicked
+            } else if cluster.is_edited(*region) {
+                Anomaly::TikvCtlMisused
+            } else {
+                Anomaly::ReturnedStorePanicked
+            };
+            let details = format!("store {store} ended on the log of region {region}");
+            findings.push(Found { anomaly, details });
+        }
+    }
+    findings
+}
+
+/// One finding for each Offline store that became a Tombstone soon after a reset of PD's region
+/// cache, when it only looked empty.
 fn tombstone_while_drained(cluster: &Cluster) -> Vec<Found> {
-    let mut found = Vec::new();
-    let mut cache_is_empty_since = None;
+    let mut findings = Vec::new();
+    let mut last_reset = None;
     for event in cluster.events() {
         #[expect(clippy::wildcard_enum_match_arm, reason = "two events of many")]
         match &event.kind {
-            EventKind::RegionCacheReset => cache_is_empty_since = Some(event.at),
+            EventKind::RegionCacheReset => last_reset = Some(event.at),
             EventKind::StoreStatusChanged {
                 store,
                 from: StoreStatus::Offline,
                 to: StoreStatus::Tombstone,
-            } if cache_is_empty_since.is_some_and(|at| event.at.since(at) < REFILL_MS) => {
-                let what = format!("store {store} became a Tombstone before it was empty");
-                found.push(Found { finding: Anomaly::DrainedStoreBuried, what });
+            } if last_reset.is_some_and(|reset| event.at.since(reset) < REFILL_MS) => {
+                let details = format!("store {store} became a Tombstone before it was empty");
+                findings.push(Found { anomaly: Anomaly::DrainedStoreBuried, details });
             }
             _ => {}
         }
     }
-    found
+    findings
 }
 
-/// Regions that a recovery has replaced, by an empty region or by destroying what reported of them,
-/// although they had a leader on a Tombstone store. That one runs on; PD listens to it, and has the
-/// region moved from there. PD: `grpc_service.go:RegionHeartbeat` looks at no store's state.
+/// Regions that a recovery has replaced, by an empty region or by destroying their reported peers,
+/// although they had a leader on a Tombstone store. That leader keeps running, and PD accepts its
+/// heartbeats and moves the region off its store: `grpc_service.go:RegionHeartbeat` does not check
+/// the store's state.
 fn outlived(cluster: &Cluster) -> SortedSet<RegionId> {
-    let mut leaders = SortedMap::new();
+    let mut leader_stores = SortedMap::new();
     let mut tombstones = SortedSet::new();
     let mut outlived = SortedSet::new();
     for event in cluster.events() {
         #[expect(clippy::wildcard_enum_match_arm, reason = "a few events of many")]
         match &event.kind {
             EventKind::BecameLeader { region, peer, .. } => {
-                leaders.insert(*region, peer.store);
+                leader_stores.insert(*region, peer.store);
             }
             EventKind::StoreStatusChanged { store, to: StoreStatus::Tombstone, .. } => {
                 tombstones.insert(*store);
             }
-            EventKind::StoreStopped(store) => leaders.retain(|_, leads| leads != store),
-            EventKind::PeerDestroyed { region, why: DestroyReason::Recovery, .. } => {
-                let leader = leaders.get(region);
-                outlived
-                    .extend(leader.filter(|leader| tombstones.contains(*leader)).map(|_| *region));
+            EventKind::StoreStopped(store) => leader_stores.retain(|_, leader| leader != store),
+            EventKind::PeerDestroyed { region, why: DestroyReason::Recovery, .. }
+                if leader_stores.get(region).is_some_and(|store| tombstones.contains(store)) =>
+            {
+                outlived.insert(*region);
             }
             EventKind::EmptyRegionCreated(new) => {
-                let led = leaders.iter().filter(|(_, leader)| tombstones.contains(*leader));
-                let led = led.filter_map(|(id, _)| cluster.newest_region(*id));
-                let replaced = led.filter(|region| region.overlaps(new)).map(|region| region.id);
-                let replaced: Vec<RegionId> = replaced.collect();
-                // Neither of the two gets a peer where the other has one.
-                outlived.extend((!replaced.is_empty()).then_some(new.id));
-                outlived.extend(replaced);
+                for (id, store) in &leader_stores {
+                    let overlaps =
+                        || cluster.newest_region(*id).is_some_and(|old| old.overlaps(new));
+                    if tombstones.contains(store) && overlaps() {
+                        // Both suffer: neither gets a peer on a store where the other has one.
+                        outlived.extend([new.id, *id]);
+                    }
+                }
             }
             _ => {}
         }
@@ -661,16 +700,17 @@ fn outlived(cluster: &Cluster) -> SortedSet<RegionId> {
     outlived
 }
 
+/// One finding for each connection that keeps resolving a store which PD has no record of.
 fn loops_for_erased(cluster: &Cluster) -> Vec<Found> {
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for store in cluster.stores().filter(|store| store.is_running()) {
         for (id, connection) in store.client().connections() {
             let target = id.target;
             if 0 < connection.failures && !cluster.pd().stores().contains_key(&target) {
-                let what = format!("store {} goes on to resolve {target}", store.id());
-                found.push(Found { finding: Anomaly::LoopForErasedStore, what });
+                let details = format!("store {} goes on to resolve {target}", store.id());
+                findings.push(Found { anomaly: Anomaly::LoopForErasedStore, details });
             }
         }
     }
-    found
+    findings
 }

@@ -1,6 +1,8 @@
-//! The second half of a run: faults stop, operators repair what they can, and the cluster gets its
-//! time to converge. Unlike a plan, this looks at the cluster, as operators do; what they did is
-//! written down, so that the whole can be played again without looking.
+//! The second half of a random run: the faults stop, a simulated administrator repairs what can be
+//! repaired, and the cluster gets time to converge. Unlike a plan, the repair reacts to the
+//! cluster's state. Its actions are recorded, so that the whole run can be replayed as a script.
+//!
+//! A store is given up when it is declared failed for good.
 
 use sim::sorted::SortedSet;
 
@@ -22,7 +24,7 @@ use super::detection::misled_recovery;
 use super::{Action, Plan, advance};
 
 /// How long a cluster may take to converge: PD waits half an hour for a store and ten minutes for a
-/// peer; a sleeper wakes at the second of its stale checks; a leader reports each minute; and an
+/// peer; a hibernated peer wakes at its second stale check; a leader reports each minute; and an
 /// operator that moves data, begun at the last of these, may take its ten minutes.
 pub const CONVERGENCE_MS: u64 =
     DOWN_AFTER + PEER_DOWN_MS + 2 * STALE_CHECK_MS + PD_HEARTBEAT_MS + OPERATOR_MS;
@@ -30,27 +32,28 @@ pub const CONVERGENCE_MS: u64 =
 const OPERATOR_MS: u64 = 10 * MINUTE;
 /// How long a recovery may run: its timeout, and after an error twice the interval of its plans.
 const RECOVERY_MS: u64 = DEFAULT_TIMEOUT_S * SECOND + 3 * MINUTE;
-/// How long regions may take to elect a leader: a sleeper wakes at the second stale check.
+/// How long regions may take to elect a leader: a hibernated peer wakes at its second stale check.
 const ELECTION_MS: u64 = 2 * STALE_CHECK_MS + 2 * MINUTE;
-/// How often operators look.
+/// How often the administrator checks the cluster.
 const LOOK_EVERY_MS: u64 = 10 * SECOND;
-/// How often they begin anew when a store that they started ends again, or a recovery fails.
+/// How often the repair starts over when a restarted store crashes again, or a recovery fails.
 const ROUNDS: usize = 4;
-/// More ids than any plan has PD hand out or leave out.
+/// The `alloc_id` for `pd-recover`: above all ids that any plan uses.
 const ALLOC_ID: u64 = 1_000_000_000_000;
 
-/// A plan, what operators did about it, and what came of it.
+/// The result of playing a plan and repairing the cluster afterwards.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SweepRun {
-    /// What was found, in order: safety first.
+    /// The anomalies, safety violations first.
     pub found: Vec<Found>,
-    /// All that was done: the plan's actions and the operators'.
+    /// The plan's actions, followed by those of the repair.
     pub actions: Vec<Action>,
     /// The digest of the whole run.
     pub fingerprint: u64,
 }
 
 impl SweepRun {
+    /// Plays the plan, repairs the cluster, and classifies what is still wrong.
     pub fn of(plan: &Plan) -> SweepRun {
         let mut convergence = Convergence {
             cluster: plan.play_through(SECOND),
@@ -59,6 +62,7 @@ impl SweepRun {
             failures: Vec::new(),
         };
         convergence.repair();
+
         let mut found = judge(&convergence.cluster);
         found.extend(convergence.failures);
         SweepRun {
@@ -69,20 +73,25 @@ impl SweepRun {
     }
 }
 
+/// A repair in progress.
 struct Convergence {
     cluster: Cluster,
     actions: Vec<Action>,
     /// Stores that were started again; one that ends again is given up.
     started: SortedSet<StoreId>,
+    /// The recoveries that have failed during the repair.
     failures: Vec<Found>,
 }
 
 impl Convergence {
+    /// Ends all faults, repairs PD, and then repairs stores and regions until the cluster
+    /// converges.
     fn repair(&mut self) {
         self.ask(Command::Heal(None));
         self.wait_until(CONVERGENCE_MS, |cluster| !cluster.tiup().is_busy());
         self.repair_pd();
         self.reset_pd();
+
         for _ in 0..ROUNDS {
             self.stop_strangers();
             self.start_stores();
@@ -96,8 +105,8 @@ impl Convergence {
         }
     }
 
-    /// PD serves again. One that has nothing on its disks, or another cluster's identity, is given
-    /// that of the cluster.
+    /// Gets PD serving again. A PD with empty disks, or another cluster's id, is rebuilt with
+    /// `pd-recover`.
     fn repair_pd(&mut self) {
         if self.ask_pd(PdCommand::StartPd) || !self.cluster.pd().is_serving() {
             self.wait(LOOK_EVERY_MS);
@@ -116,8 +125,8 @@ impl Convergence {
         }
     }
 
-    /// What people have asked of PD for the time of their work is taken back. Over two data centres
-    /// is not replicated any more: with one of them lost for good, PD would keep stores apart.
+    /// Undoes the plan's changes to PD's settings, rules and schedulers. DR Auto-Sync is turned off
+    /// too: with one data centre lost for good, PD would keep stores from reaching each other.
     fn reset_pd(&mut self) {
         if self.cluster.pd().halt() == Halt::Halted {
             self.ask_pd(PdCommand::SetHaltScheduling(Halt::Active));
@@ -127,11 +136,13 @@ impl Convergence {
         if self.cluster.pd().config().replica_schedule_limit != limit {
             self.ask_pd(PdCommand::Set(Setting::ReplicaScheduleLimit(limit)));
         }
+
         let custom = self.cluster.pd().rules().iter().filter(|rule| rule.is_custom());
         let custom: Vec<_> = custom.map(|rule| (rule.group.id.clone(), rule.id.clone())).collect();
         for (group, id) in custom {
             self.ask_pd(PdCommand::Rules(RuleChange::Delete { group, id }));
         }
+
         // A new leader of PD cannot remove a scheduler before it has loaded it.
         if self.cluster.pd().evicting_since().is_some() {
             self.wait_until(ELECTION_MS, |cluster| cluster.pd().is_prepared());
@@ -140,6 +151,7 @@ impl Convergence {
         for store in stores {
             self.ask_pd(PdCommand::RemoveScheduler(Scheduler::EvictLeader(store)));
         }
+
         if self.cluster.pd().replication().mode() == ReplicationMode::DrAutoSync {
             let majority = ReplicationOption::Mode(ReplicationMode::Majority);
             self.ask_pd(PdCommand::SetReplication(majority));
@@ -150,29 +162,31 @@ impl Convergence {
         self.ask(Command::Pd(command))
     }
 
+    /// Applies a command, and records it unless it is refused. Returns whether it was accepted.
     fn ask(&mut self, command: Command) -> bool {
-        let done = self.cluster.apply(&command).is_ok();
-        if done {
+        let is_accepted = self.cluster.apply(&command).is_ok();
+        if is_accepted {
             self.actions.push(Action::Command(command));
         }
-        done
+        is_accepted
     }
 
+    /// Lets time pass, and records that; consecutive waits become one.
     fn wait(&mut self, ms: u64) {
         advance(&mut self.cluster, ms, SECOND);
         match self.actions.last_mut() {
-            Some(Action::Wait(before)) => *before += ms,
+            Some(Action::Wait(previous_ms)) => *previous_ms += ms,
             Some(Action::Command(_) | Action::Upgrade(_)) | None => {
                 self.actions.push(Action::Wait(ms))
             }
         }
     }
 
-    /// Looks every ten seconds; returns whether it came to hold within `at_most_ms`.
-    fn wait_until(&mut self, at_most_ms: u64, holds: impl Fn(&Cluster) -> bool) -> bool {
-        let until = self.cluster.now().after(at_most_ms);
+    /// Waits until a condition holds, checking every ten seconds. Returns false on a timeout.
+    fn wait_until(&mut self, timeout_ms: u64, holds: impl Fn(&Cluster) -> bool) -> bool {
+        let until = self.cluster.now().after(timeout_ms);
         while !holds(&self.cluster) {
-            if until <= self.cluster.now() {
+            if self.cluster.now() >= until {
                 return false;
             }
             self.wait(LOOK_EVERY_MS);
@@ -184,7 +198,7 @@ impl Convergence {
         self.cluster.given_up().any(|id| id == store)
     }
 
-    /// Whether PD counts on the store, or has merely forgotten it.
+    /// Whether a store should run: it is no Tombstone or, without a record, was not given up.
     fn is_wanted(&self, store: StoreId) -> bool {
         match self.cluster.pd().stores().get(&store) {
             Some(record) => record.state != StoreState::Tombstone,
@@ -192,26 +206,27 @@ impl Convergence {
         }
     }
 
-    /// Stores that are wanted and do not run.
+    /// The stores that should run, but do not.
     fn silent(&self) -> Vec<StoreId> {
         let stores = self.cluster.stores().filter(|store| !store.is_running());
         stores.map(|store| store.id()).filter(|store| self.is_wanted(*store)).collect()
     }
 
-    /// A process whose store was given up has no business any more; one that PD has forgotten is
-    /// stopped to register anew.
+    /// Stops the running stores that are Tombstones or have no record in PD. One that PD has merely
+    /// forgotten registers anew when it is started again.
     fn stop_strangers(&mut self) {
         let has_record = |store: &StoreId| self.cluster.pd().stores().contains_key(store);
         let running = self.cluster.stores().filter(|store| store.is_running());
-        let strangers: Vec<StoreId> = running
+        let to_stop: Vec<StoreId> = running
             .map(|store| store.id())
             .filter(|store| !has_record(store) || !self.is_wanted(*store))
             .collect();
-        if !strangers.is_empty() {
-            self.ask(Command::StopStores(strangers));
+        if !to_stop.is_empty() {
+            self.ask(Command::StopStores(to_stop));
         }
     }
 
+    /// Starts each stopped store that should run, but only once: one that crashes again is lost.
     fn start_stores(&mut self) {
         for store in self.silent() {
             let may_return = !self.started.contains(&store) && !self.is_given_up(store);
@@ -221,45 +236,60 @@ impl Convergence {
         }
     }
 
-    /// Waits until no recovery runs, and says what came of the last.
+    /// Waits until no recovery runs, and returns the stage in which the last one ended.
     fn await_recovery(&mut self) -> RecoveryStage {
         let stage = |cluster: &Cluster| cluster.pd().recovery().stage();
         self.wait_until(RECOVERY_MS, |cluster| !stage(cluster).is_running());
         stage(&self.cluster)
     }
 
-    /// Runs a recovery, if a TiKV store is left to recover on. If it fails, the stores that did not
-    /// report are restarted, and it is tried once more: with the names of all that are Tombstones,
-    /// which may be all that `--auto-detect` lacked; without, if there is somebody whom nobody
-    /// could name, since peers wait for the votes of all others.
+    /// Runs unsafe recovery, if a TiKV store is left to recover on, and retries once if it fails.
+    ///
+    /// The retry names the failed stores (or all Tombstones), which may be all that `--auto-detect`
+    /// lacked. It detects them only if some store cannot be named, since a peer waits for the votes
+    /// of all stores that are not known to have failed.
     fn recover(&mut self, stores: &[StoreId], auto_detect: bool) {
         if self.live(Engine::TiKv) == 0 {
             return;
         }
-        for finding in [Anomaly::RecoveryNeededRestart, Anomaly::RecoveryFailed] {
-            let is_second = finding == Anomaly::RecoveryFailed;
+        for is_retry in [false, true] {
             let named = if stores.is_empty() { self.tombstones() } else { stores.to_vec() };
             let cannot_name = named.is_empty() || self.has_forgotten_one();
-            let auto_detect = if is_second { cannot_name } else { auto_detect };
+            let auto_detect = if is_retry { cannot_name } else { auto_detect };
             let stores = if auto_detect { Vec::new() } else { named };
-            let asked = explore::script::remove_failed_stores(stores, auto_detect, None);
-            if !self.ask(asked) || self.await_recovery() != RecoveryStage::Failed {
+            let command = explore::script::remove_failed_stores(stores, auto_detect, None);
+            if !self.ask(command) || self.await_recovery() != RecoveryStage::Failed {
                 return;
             }
-            let recovery = self.cluster.pd().recovery();
-            let what = recovery.error().map_or_else(String::new, ToString::to_string);
-            let progress = recovery.progress();
-            let mute = progress.filter(|(_, progress)| *progress != StoreProgress::Reported);
-            let mute: Vec<StoreId> = mute.map(|(store, _)| store).collect();
-            // One that had been given up tells of regions that are replaced already.
-            let finding = match recovery_counts_on_the_past(&self.cluster) {
-                true => Anomaly::BuriedStoreReturned,
-                false => misled_recovery(&self.cluster).unwrap_or(finding),
-            };
-            self.failures.push(Found { finding, what });
-            self.ask(Command::StopStores(mute.clone()));
-            self.ask(Command::StartStores(mute));
+            self.record_failed_recovery(is_retry);
+            self.restart_unreported_stores();
         }
+    }
+
+    /// Adds a finding for the recovery that has just failed, with its cause if that is known.
+    fn record_failed_recovery(&mut self, is_retry: bool) {
+        let anomaly = if recovery_counts_on_the_past(&self.cluster) {
+            // A returned store has reported regions that an earlier recovery replaced.
+            Anomaly::BuriedStoreReturned
+        } else if let Some(anomaly) = misled_recovery(&self.cluster) {
+            anomaly
+        } else if is_retry {
+            Anomaly::RecoveryFailed
+        } else {
+            Anomaly::RecoveryNeededRestart
+        };
+        let error = self.cluster.pd().recovery().error();
+        let details = error.map_or_else(String::new, ToString::to_string);
+        self.failures.push(Found { anomaly, details });
+    }
+
+    /// Restarts the stores that did not report in the recovery's last round.
+    fn restart_unreported_stores(&mut self) {
+        let progress = self.cluster.pd().recovery().progress();
+        let unreported = progress.filter(|(_, progress)| *progress != StoreProgress::Reported);
+        let stores: Vec<StoreId> = unreported.map(|(store, _)| store).collect();
+        self.ask(Command::StopStores(stores.clone()));
+        self.ask(Command::StartStores(stores));
     }
 
     /// Tombstone stores that PD still has a record of.
@@ -275,19 +305,21 @@ impl Convergence {
         self.cluster.given_up().any(|store| !records.contains_key(&store))
     }
 
-    /// Stores that cannot come back are given up, and named together with those given up before. PD
-    /// takes no name that it does not know, and otherwise waits for every store it has a record of:
-    /// those without one are detected afterwards.
+    /// Runs unsafe recovery for the stores that cannot come back. They are named together with the
+    /// Tombstones. PD accepts no id without a record, so such stores get a second recovery with
+    /// `--auto-detect`.
     fn give_up_the_lost(&mut self) {
-        let silent = self.silent();
-        if silent.is_empty() {
+        let stopped = self.silent();
+        if stopped.is_empty() {
             return;
         }
+
+        // PD refuses to give up a store that it still sees as connected.
         self.wait(DISCONNECTED_AFTER + LOOK_EVERY_MS);
         let records = self.cluster.pd().stores();
         let has_record = |store: &StoreId| records.contains_key(store);
         let (known, forgotten): (Vec<StoreId>, Vec<StoreId>) =
-            silent.into_iter().partition(has_record);
+            stopped.into_iter().partition(has_record);
         let named: Vec<StoreId> = self.tombstones().into_iter().chain(known.clone()).collect();
         if !known.is_empty() {
             self.recover(&named, false);
@@ -297,40 +329,44 @@ impl Convergence {
         }
     }
 
-    /// Regions that lost their quorum to stores given up earlier are recovered too.
+    /// Runs another recovery if some keys get no leader: their regions have lost their quorum to
+    /// stores that were given up earlier.
     fn reopen_regions(&mut self) {
         if !self.wait_until(ELECTION_MS, |cluster| every_key_is_led(&invariants::unmet(cluster))) {
             self.recover(&[], true);
         }
     }
 
-    /// Operators ask for no more replicas than there are stores for, and again for those whose rule
-    /// was lost with PD's disks.
+    /// Lowers the replica counts to the number of live stores, and sets the TiFlash replicas again
+    /// whose rule was lost with PD's disks.
     fn adapt(&mut self) {
         let tikv = self.live(Engine::TiKv).max(1);
-        if tikv < self.cluster.pd().max_replicas() {
+        if self.cluster.pd().max_replicas() > tikv {
             self.ask(Command::Pd(PdCommand::SetMaxReplicas(tikv)));
         }
+
         let count = self.live(Engine::TiFlash);
-        let tables = self.cluster.tidb().tables().filter(|table| count < table.replica_count);
+        let tables = self.cluster.tidb().tables().filter(|table| table.replica_count > count);
         let tables: Vec<String> = tables.map(|table| table.name.clone()).collect();
         for table in tables {
             self.ask(Command::SetTiflashReplica { table, count });
         }
+
         let pd = self.cluster.pd();
         let has_rule = |table: &Table| pd.tiflash_rule(table.id).is_some();
-        let asked = self.cluster.tidb().tables().filter(|table| 0 < table.replica_count);
-        let forgotten: Vec<(String, u64)> = asked
+        let with_replicas = self.cluster.tidb().tables().filter(|table| 0 < table.replica_count);
+        let forgotten: Vec<(String, u64)> = with_replicas
             .filter(|table| !has_rule(table) && table.held.is_none())
             .map(|table| (table.name.clone(), table.replica_count))
             .collect();
         for (table, count) in forgotten {
-            // TiDB ignores the same number.
+            // TiDB ignores a statement that sets the same count.
             self.ask(Command::SetTiflashReplica { table: table.clone(), count: 0 });
             self.ask(Command::SetTiflashReplica { table, count });
         }
     }
 
+    /// The number of running Up stores of an engine.
     fn live(&self, engine: Engine) -> u64 {
         let is_live = |store: &&sim::raftstore::Store| {
             let record = self.cluster.pd().stores().get(&store.id());
@@ -340,23 +376,24 @@ impl Convergence {
         self.cluster.stores().filter(is_live).count() as u64
     }
 
-    /// Waits until every liveness invariant is met, or its time is up. Returns whether that is all:
-    /// not if a store has ended meanwhile, or a region that slept through the loss of its quorum
-    /// has noticed.
+    /// Waits until every liveness invariant is met, or the time is up. Returns false if another
+    /// round of repair is needed: a store has crashed meanwhile, or keys have had no leader for too
+    /// long, as when a hibernated region notices the loss of its quorum.
     fn converges(&mut self) -> bool {
-        let before = self.silent();
+        let stopped_before = self.silent();
         let until = self.cluster.now().after(CONVERGENCE_MS);
-        let mut led_at = self.cluster.now();
+        let mut last_fully_led = self.cluster.now();
         while self.cluster.now() < until {
-            let unmet = invariants::unmet(&self.cluster);
-            if unmet.is_empty() {
+            let violations = invariants::unmet(&self.cluster);
+            if violations.is_empty() {
                 return true;
             }
-            if every_key_is_led(&unmet) {
-                led_at = self.cluster.now();
+            if every_key_is_led(&violations) {
+                last_fully_led = self.cluster.now();
             }
             self.wait(LOOK_EVERY_MS);
-            if self.silent() != before || ELECTION_MS < self.cluster.now().since(led_at) {
+            let leaderless_ms = self.cluster.now().since(last_fully_led);
+            if self.silent() != stopped_before || leaderless_ms > ELECTION_MS {
                 return false;
             }
         }
@@ -364,6 +401,6 @@ impl Convergence {
     }
 }
 
-fn every_key_is_led(unmet: &[Broken]) -> bool {
-    unmet.iter().all(|broken| broken.invariant != Invariant::EveryKeyLed)
+fn every_key_is_led(violations: &[Broken]) -> bool {
+    violations.iter().all(|violation| violation.invariant != Invariant::EveryKeyLed)
 }

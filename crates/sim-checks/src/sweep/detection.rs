@@ -1,21 +1,24 @@
-//! What a recovery with `--auto-detect` gets wrong. It tells a store which others have failed by
-//! the members that it would take out of the regions there: of some regions that is nobody, of
-//! others it is somebody who lives. PD: `unsafe_recovery_controller.go:generateForceLeaderPlan`.
+//! Recognizes the two mistakes of a recovery with `--auto-detect`. PD derives a plan's failed
+//! stores from the members that it would remove: for some regions that is no store, and for others
+//! it includes a live one. PD: `unsafe_recovery_controller.go:generateForceLeaderPlan`.
 
 use sim::region::{Peer, PeerRole, Region};
 use sim::{Cluster, DeadReason, RegionId};
 
 use super::anomaly::Anomaly;
 
-/// Why the last recovery could not have opened any of the regions that nobody leads.
+/// The first mistake of `--auto-detect` that explains a region without a leader.
 pub(super) fn misled_recovery(cluster: &Cluster) -> Option<Anomaly> {
     unled_regions(cluster).find_map(|region| misled(cluster, region))
 }
 
-/// Why the last recovery could not have opened this region; `None` if the failed stores were named.
+/// The mistake of `--auto-detect` that has left this region without a leader, if any.
 pub(super) fn misled(cluster: &Cluster, region: RegionId) -> Option<Anomaly> {
     let was_named = cluster.pd().recovery().failed_stores().next().is_some();
-    let region = cluster.newest_region(region).filter(|_| !was_named)?;
+    if was_named {
+        return None;
+    }
+    let region = cluster.newest_region(region)?;
     if has_only_to_leave_joint(cluster, region) {
         return Some(Anomaly::JointUndetected);
     }
@@ -26,35 +29,41 @@ fn unled_regions(cluster: &Cluster) -> impl Iterator<Item = RegionId> {
     cluster.region_ids().filter(|id| cluster.leader_of(*id).is_none())
 }
 
-/// Whether the region would have a quorum, were it not for those that its joint state demotes: PD
-/// takes out nobody then, and names nobody. PD: `getFailedPeers`.
+/// Whether a region in a joint state has a quorum of its new voters, but not of its old ones. PD
+/// then removes no member, and so names no failed store. PD: `getFailedPeers`.
 fn has_only_to_leave_joint(cluster: &Cluster, region: &Region) -> bool {
-    let has_quorum = |counts: fn(PeerRole) -> bool| {
-        let voters = || region.peers.iter().filter(|peer| counts(peer.role));
-        let here = voters().filter(|peer| is_on_live_store(cluster, region, **peer)).count();
-        voters().count() < 2 * here
+    let has_quorum = |is_voter: fn(PeerRole) -> bool| {
+        let voters = || region.peers.iter().filter(|peer| is_voter(peer.role));
+        let live = voters().filter(|peer| is_on_live_store(cluster, region, **peer)).count();
+        2 * live > voters().count()
     };
     region.in_joint_state()
         && has_quorum(|role| matches!(role, PeerRole::Voter | PeerRole::IncomingVoter))
         && !has_quorum(|role| matches!(role, PeerRole::Voter | PeerRole::DemotingVoter))
 }
 
-/// Whether one of several voters is on a live store that has no peer of another region that nobody
-/// leads, although it is a member. PD: `getFailedPeers`, orphaned peers.
+/// Whether the region has several live voters, and one shares its store with an orphan: a member of
+/// another leaderless region whose peer does not exist there. PD then reports that store as failed.
+/// PD: `getFailedPeers`, orphaned peers.
 fn is_heard_by_orphans(cluster: &Cluster, region: &Region) -> bool {
-    let is_voter = |peer: &&Peer| peer.role != PeerRole::Learner;
-    let is_here = |peer: &&Peer| cluster.dead_reason(region.id, **peer).is_none();
-    let here = || region.peers.iter().filter(is_voter).filter(is_here);
-    let others = unled_regions(cluster).filter(|id| *id != region.id);
-    let members = others.filter_map(|id| cluster.newest_region(id));
-    let mut orphans = members.flat_map(|other| {
-        let reason = |peer: &&Peer| cluster.dead_reason(other.id, **peer);
-        other.peers.iter().filter(move |peer| reason(peer) == Some(DeadReason::NoPeerOnStore))
-    });
-    1 < here().count() && orphans.any(|orphan| here().any(|voter| voter.store == orphan.store))
+    let is_live_voter = |peer: &&Peer| {
+        peer.role != PeerRole::Learner && cluster.dead_reason(region.id, **peer).is_none()
+    };
+    let live_voters = || region.peers.iter().filter(is_live_voter);
+    if live_voters().count() <= 1 {
+        return false;
+    }
+
+    let other_ids = unled_regions(cluster).filter(|id| *id != region.id);
+    other_ids.filter_map(|id| cluster.newest_region(id)).any(|other| {
+        other.peers.iter().any(|member| {
+            cluster.dead_reason(other.id, *member) == Some(DeadReason::NoPeerOnStore)
+                && live_voters().any(|voter| voter.store == member.store)
+        })
+    })
 }
 
-/// Whether PD hears from the store, be the peer there or not.
+/// Whether the peer's store is alive, whether or not the peer exists there.
 fn is_on_live_store(cluster: &Cluster, region: &Region, peer: Peer) -> bool {
     cluster.dead_reason(region.id, peer).is_none_or(|reason| reason == DeadReason::NoPeerOnStore)
 }

@@ -1,6 +1,6 @@
-//! The ways in which TiKV and PD themselves fall short, so that the sweep need not fail for them:
-//! each with where it is reported, or the code that has it. A finding is recognised by what brings
-//! it about ([`super::anomaly`]), never by its seed.
+//! The known limits of TiKV and PD themselves, for which the sweep does not fail. Each comes with
+//! the issue that reports it, or the code that has it. A finding is recognised by its cause
+//! ([`super::anomaly`]), never by its seed.
 
 use sim::Knobs;
 use sim::release::{
@@ -9,16 +9,17 @@ use sim::release::{
 
 use super::anomaly::Anomaly;
 
-/// A way in which TiKV or PD themselves fall short, under the behaviours that bring it about.
+/// A known limit of TiKV or PD, and the release behaviors that have it.
 pub struct KnownLimit {
-    /// What the sweep calls it.
-    pub finding: Anomaly,
+    /// The anomaly by which it shows.
+    pub anomaly: Anomaly,
     /// Whether these behaviours have it.
     pub applies: fn(&Knobs) -> bool,
     /// How sure it is that real clusters have it.
     pub evidence: Evidence,
     /// Where it is reported, described, or in the code.
     pub source: &'static str,
+    /// The explanation that the sweep prints.
     pub sentence: &'static str,
 }
 
@@ -44,10 +45,10 @@ impl Evidence {
     }
 }
 
-/// Every finding that is no defect of this program.
+/// Every anomaly that is no defect of the simulation.
 pub const KNOWN_LIMITS: [KnownLimit; 21] = [
     KnownLimit {
-        finding: Anomaly::TikvCtlMisused,
+        anomaly: Anomaly::TikvCtlMisused,
         applies: |_| true,
         evidence: Evidence::Predicted,
         source: "tikv: src/server/debug.rs:set_region_tombstone_by_id, recreate_region",
@@ -55,7 +56,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    answers, and a recreated Region competes with the replicas that are left.",
     },
     KnownLimit {
-        finding: Anomaly::DeadAfterFailedRecovery,
+        anomaly: Anomaly::DeadAfterFailedRecovery,
         applies: |_| true,
         evidence: Evidence::Predicted,
         source: "pd: unsafe_recovery_controller.go, TombstoneTiFlashLearner",
@@ -63,7 +64,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    member of its region, on a live store that refuses it.",
     },
     KnownLimit {
-        finding: Anomaly::RemovalNotSent,
+        anomaly: Anomaly::RemovalNotSent,
         applies: |knobs| knobs.lost_peer_removal != LostPeerRemoval::AtOnce,
         evidence: Evidence::Reported,
         source: "pd#5279",
@@ -71,7 +72,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    Region heartbeat, and the operator times out before the next one.",
     },
     KnownLimit {
-        finding: Anomaly::DeadSurplusVoter,
+        anomaly: Anomaly::DeadSurplusVoter,
         applies: |_| true,
         evidence: Evidence::Predicted,
         source: "pd: rule_checker.go:fixOrphanPeers, builder.go:allowLeader; \
@@ -81,7 +82,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    other is on an Offline store. Dead members stay.",
     },
     KnownLimit {
-        finding: Anomaly::DrainedStoreBuried,
+        anomaly: Anomaly::DrainedStoreBuried,
         applies: |_| true,
         evidence: Evidence::Seen,
         source: "docs/findings/live-store-tombstone.md",
@@ -89,7 +90,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    looks empty and becomes a Tombstone with the peers it still has.",
     },
     KnownLimit {
-        finding: Anomaly::RecreatedRegionIgnored,
+        anomaly: Anomaly::RecreatedRegionIgnored,
         applies: |_| true,
         evidence: Evidence::Seen,
         source: "docs/findings/recovered-region-refused.md",
@@ -99,7 +100,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    hold all keys; or left behind by a split or merge that is lost.",
     },
     KnownLimit {
-        finding: Anomaly::OperatorDuringRecovery,
+        anomaly: Anomaly::OperatorDuringRecovery,
         applies: |_| true,
         evidence: Evidence::Predicted,
         source: "pd: unsafe_recovery_controller.go:canElectLeader; operator_controller.go:Dispatch",
@@ -108,7 +109,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    recovery has destroyed stays a member.",
     },
     KnownLimit {
-        finding: Anomaly::MovedDuringRecovery,
+        anomaly: Anomaly::MovedDuringRecovery,
         applies: |_| true,
         evidence: Evidence::Predicted,
         source: "pd: unsafe_recovery_controller.go:generateCreateEmptyRegionPlan; \
@@ -118,7 +119,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    reported, no report has the region: PD creates an empty one with its keys.",
     },
     KnownLimit {
-        finding: Anomaly::JudgedByLearner,
+        anomaly: Anomaly::JudgedByLearner,
         applies: |_| true,
         evidence: Evidence::Predicted,
         source: "pd: unsafe_recovery_controller.go, buildUpFromReports, canElectLeader",
@@ -127,7 +128,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    could elect a leader, which by what its voters know it cannot.",
     },
     KnownLimit {
-        finding: Anomaly::CountsOnDestroyed,
+        anomaly: Anomaly::CountsOnDestroyed,
         applies: |_| true,
         evidence: Evidence::Predicted,
         source: "pd: unsafe_recovery_controller.go, canElectLeader; tikv: fsm/store.rs:check_msg",
@@ -137,7 +138,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    under its id, and recovery leaves the region as it is.",
     },
     KnownLimit {
-        finding: Anomaly::JointUndetected,
+        anomaly: Anomaly::JointUndetected,
         applies: |knobs| knobs.failed_stores_from != FailedStoresFrom::Command,
         evidence: Evidence::Predicted,
         source: "pd: unsafe_recovery_controller.go, getFailedPeers; tikv: fsm/peer.rs:\
@@ -148,7 +149,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    leader, until the recovery times out. Naming the stores helps.",
     },
     KnownLimit {
-        finding: Anomaly::OrphanCountsAsFailed,
+        anomaly: Anomaly::OrphanCountsAsFailed,
         applies: |knobs| knobs.orphaned_peers == OrphanedPeers::List,
         evidence: Evidence::Predicted,
         source: "pd#9554; pd: unsafe_recovery_controller.go, getFailedPeers; tikv: fsm/peer.rs:\
@@ -159,7 +160,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    helps, if PD still knows them.",
     },
     KnownLimit {
-        finding: Anomaly::LeftoverUntold,
+        anomaly: Anomaly::LeftoverUntold,
         applies: |_| true,
         evidence: Evidence::Predicted,
         source: "tikv: fsm/store.rs:{check_msg, maybe_create_peer}, worker/pd.rs:ValidatePeer",
@@ -169,7 +170,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    there.",
     },
     KnownLimit {
-        finding: Anomaly::NewerTombstone,
+        anomaly: Anomaly::NewerTombstone,
         applies: |_| true,
         evidence: Evidence::Predicted,
         source: "tikv: fsm/store.rs:check_msg; pd: rule_checker.go:{fixRulePeer, fixOrphanPeers}",
@@ -178,7 +179,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    the Region's messages as stale, so a peer listed there is never created.",
     },
     KnownLimit {
-        finding: Anomaly::RecoveryNeededRestart,
+        anomaly: Anomaly::RecoveryNeededRestart,
         applies: |_| true,
         evidence: Evidence::Predicted,
         source: "tikv: fsm/peer.rs:{check_force_leader, on_unsafe_recovery_wait_apply, \
@@ -189,7 +190,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    peer as its leader that never got any, and TiKV refuses; a restart removes it.",
     },
     KnownLimit {
-        finding: Anomaly::DeadLearner,
+        anomaly: Anomaly::DeadLearner,
         applies: |knobs| {
             knobs.learners_on_demotion == LearnersOnDemotion::Keep
                 || knobs.orphaned_peers == OrphanedPeers::Ignore
@@ -200,7 +201,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    live ones, among the members; PD cannot replace them.",
     },
     KnownLimit {
-        finding: Anomaly::BlacklistedLiveStore,
+        anomaly: Anomaly::BlacklistedLiveStore,
         applies: |knobs| knobs.not_found == NotFound::Blacklist,
         evidence: Evidence::Reported,
         source: "tikv#19980",
@@ -208,7 +209,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    also when it registers a moment later.",
     },
     KnownLimit {
-        finding: Anomaly::BuriedStoreReturned,
+        anomaly: Anomaly::BuriedStoreReturned,
         applies: |_| true,
         evidence: Evidence::Predicted,
         source: "tikv: src/server/raft_client.rs, tombstone_stores only grows",
@@ -218,7 +219,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    replaced.",
     },
     KnownLimit {
-        finding: Anomaly::RecoveryFailed,
+        anomaly: Anomaly::RecoveryFailed,
         applies: |knobs| knobs.forced_commit == ForcedCommit::AllPeers,
         evidence: Evidence::Reported,
         source: "tikv#18197",
@@ -226,7 +227,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    never reports, and recovery exceeds its timeout.",
     },
     KnownLimit {
-        finding: Anomaly::LoopForErasedStore,
+        anomaly: Anomaly::LoopForErasedStore,
         applies: |knobs| knobs.not_found != NotFound::Blacklist,
         evidence: Evidence::Reported,
         source: "tikv#17875",
@@ -234,7 +235,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    the process restarts.",
     },
     KnownLimit {
-        finding: Anomaly::ReturnedStorePanicked,
+        anomaly: Anomaly::ReturnedStorePanicked,
         applies: |_| true,
         evidence: Evidence::Predicted,
         source: "tikv/raft-rs: raft_log.rs:commit_to",
@@ -243,7 +244,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
     },
 ];
 
-/// The known limit that a finding is under these behaviours; `None` for a failure.
-pub fn known(finding: Anomaly, knobs: &Knobs) -> Option<&'static KnownLimit> {
-    KNOWN_LIMITS.iter().find(|limit| limit.finding == finding && (limit.applies)(knobs))
+/// The known limit that explains an anomaly under these behaviors; `None` means a failure.
+pub fn known(anomaly: Anomaly, knobs: &Knobs) -> Option<&'static KnownLimit> {
+    KNOWN_LIMITS.iter().find(|limit| limit.anomaly == anomaly && (limit.applies)(knobs))
 }

@@ -1,11 +1,11 @@
-//! Random runs: from a seed alone a small cluster, and a string of commands that operators, bad
-//! luck and mistakes could bring upon it. Tests take hundreds of seeds through it and compare, also
-//! natively with wasm: the same seed has to end at the same fingerprint everywhere.
+//! Random runs. A seed determines a [`Plan`]: a small cluster, and a sequence of faults and
+//! commands. Tests run hundreds of seeds, also in wasm: the same seed has to end with the same
+//! fingerprint everywhere.
 //!
-//! The plan is made before the run and does not look at it, so a plan can be printed, shortened and
-//! played in slices of any size. The sweep plays plans that begin with a whole
-//! cluster, lets operators repair it afterwards ([`convergence`]), and judges what it has come to
-//! ([`anomaly`]); where something fails, [`shrink`] looks for less that fails the same way.
+//! A plan is generated before the run and does not depend on it, so it can be printed, shortened
+//! and played in time slices of any size. The sweep plays plans that begin with a healthy cluster,
+//! repairs the cluster afterwards as an administrator would ([`convergence`]), and classifies what
+//! is still wrong ([`anomaly`]). [`shrink`] reduces a failing plan. Start at `SweepRun`.
 
 mod detection;
 mod setup_generator;
@@ -47,11 +47,13 @@ pub fn random_run(seed: u64) -> RunResult {
 /// One number for the fingerprints of all these seeds, for comparing many runs at once.
 pub fn digest(seeds: std::ops::Range<u64>) -> u64 {
     // FNV-1a, a whole fingerprint at a time.
-    let fold = |digest: u64, print: u64| (digest ^ print).wrapping_mul(0x0000_0100_0000_01B3);
-    seeds.map(|seed| random_run(seed).fingerprint).fold(0xCBF2_9CE4_8422_2325, fold)
+    let fold =
+        |digest: u64, fingerprint: u64| (digest ^ fingerprint).wrapping_mul(0x0000_0100_0000_01B3);
+    const FNV_OFFSET_BASIS: u64 = 0xCBF2_9CE4_8422_2325;
+    seeds.map(|seed| random_run(seed).fingerprint).fold(FNV_OFFSET_BASIS, fold)
 }
 
-/// A cluster and what is to happen to it.
+/// A cluster, and the actions to apply to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Plan {
     /// The seed it was drawn from, and that the cluster is given.
@@ -59,7 +61,7 @@ pub struct Plan {
     pub setup: Setup,
     /// The release it begins with.
     pub release: Release,
-    /// What happens, one after the other.
+    /// The waits, commands and upgrades, in order.
     pub actions: Vec<Action>,
 }
 
@@ -72,6 +74,7 @@ impl fmt::Display for Plan {
 }
 
 impl Plan {
+    /// The plan of a seed, with any initial state, a random release and upgrades on the way.
     pub fn of(seed: u64) -> Plan {
         let mut prng = Prng::new(seed);
         let release = prng.one_of(&Release::ALL);
@@ -80,8 +83,8 @@ impl Plan {
         Plan { seed, setup, release, actions }
     }
 
-    /// The plan that this seed stands for in the sweep: a cluster that is whole at first and stays
-    /// on one release. The same seed means the same cluster and actions under every release.
+    /// The plan of a seed in the sweep: a cluster that is healthy at first and stays on one
+    /// release. The same seed gives the same cluster and actions under every release.
     pub fn under(seed: u64, release: Release) -> Plan {
         let mut prng = Prng::new(seed);
         let setup = SetupGenerator { prng: &mut prng, beginning: Beginning::Whole }.setup();
@@ -89,8 +92,7 @@ impl Plan {
         Plan { seed, setup, release, actions }
     }
 
-    /// Runs it, looking at every invariant each time that `slice_ms` milliseconds have
-    /// passed.
+    /// Runs the plan, checking every invariant after each `slice_ms` milliseconds.
     ///
     /// # Panics
     /// If `slice_ms` is 0.
@@ -103,7 +105,7 @@ impl Plan {
         }
     }
 
-    /// The cluster at the end of the plan.
+    /// Plays the plan in time slices of `slice_ms`, and returns the cluster at its end.
     fn play_through(&self, slice_ms: u64) -> Cluster {
         assert!(0 < slice_ms, "time has to pass");
         let cluster = Cluster::new(&self.setup, self.release.knobs(), self.seed);
@@ -111,7 +113,7 @@ impl Plan {
         for action in &self.actions {
             match action {
                 Action::Wait(ms) => advance(&mut cluster, *ms, slice_ms),
-                // Refused commands are part of the plan; what they may not do is tested.
+                // A plan may contain commands that are refused; other tests cover refusals.
                 Action::Command(_) | Action::Upgrade(_) => _ = action.apply(&mut cluster),
             }
         }
@@ -119,6 +121,7 @@ impl Plan {
     }
 }
 
+/// Advances the cluster by `ms`, in slices of at most `slice_ms`.
 fn advance(cluster: &mut Cluster, ms: u64, slice_ms: u64) {
     let until = cluster.now().after(ms);
     while cluster.now() < until {

@@ -1,4 +1,4 @@
-//! Draws clusters.
+//! Generates random clusters. The order of the random draws defines each seed's cluster.
 
 use sim::prng::Prng;
 use sim::sorted::{SortedMap, SortedSet};
@@ -8,13 +8,13 @@ use sim::setup::{RegionSetup, StoreSetup, TableSetup};
 use sim::store::{Engine, StoreMeta, StoreState};
 use sim::{PeerId, RegionId, Setup, StoreId, TableId};
 
-/// What a drawn cluster may begin with.
+/// The initial health of a generated cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Beginning {
-    /// Anything that a setup can say: stores that are Tombstones or stopped, members that are
-    /// missing or destroyed, regions that reach across the edges of tables.
+    /// Anything that a setup can express: stores that are Tombstones or stopped, members that are
+    /// missing or destroyed, regions that cross the boundaries of tables.
     Anything,
-    /// All is well: what goes wrong later was not wrong before.
+    /// Healthy, so that every later problem is due to the run.
     Whole,
 }
 
@@ -32,17 +32,21 @@ impl SetupGenerator<'_> {
         Setup { stores, regions, tables, max_replicas, ..Setup::default() }
     }
 
+    /// Two to six TiKV stores, and enough TiFlash stores for at least three stores in all.
     fn stores(&mut self) -> Vec<StoreSetup> {
-        let (tikv, most_tiflash) = match self.beginning {
-            Beginning::Anything => (self.prng.between(2, 6), 2),
-            Beginning::Whole => (self.prng.between(2, 6), 3),
+        let tikv = self.prng.between(2, 6);
+        let max_tiflash = match self.beginning {
+            Beginning::Anything => 2,
+            Beginning::Whole => 3,
         };
-        let tiflash = self.prng.between(3_u64.saturating_sub(tikv), most_tiflash);
+        let tiflash = self.prng.between(3_u64.saturating_sub(tikv), max_tiflash);
         let tikv = (1..=tikv).map(|id| (StoreId(id), Engine::TiKv));
         let tiflash = (1..=tiflash).map(|id| (StoreId(100 + id), Engine::TiFlash));
         tikv.chain(tiflash).map(|(id, engine)| self.store(id, engine)).collect()
     }
 
+    /// A store in a random zone. Unless the cluster is healthy, it is sometimes Offline, a
+    /// Tombstone or stopped.
     fn store(&mut self, id: StoreId, engine: Engine) -> StoreSetup {
         let zone = self.prng.one_of(&["dc1", "dc2"]).to_string();
         let (state, running) = match self.beginning {
@@ -66,6 +70,7 @@ impl SetupGenerator<'_> {
         }
     }
 
+    /// A few tables, each with at most `tiflash` TiFlash replicas.
     fn tables(&mut self, tiflash: u64) -> Vec<TableSetup> {
         let count = match self.beginning {
             Beginning::Anything => self.prng.between(1, 4),
@@ -80,7 +85,7 @@ impl SetupGenerator<'_> {
         (45..45 + count).map(table).collect()
     }
 
-    /// The keys at which regions begin. In a whole cluster each table's rows have regions of their
+    /// The start keys of the regions. In a healthy cluster each table's rows have regions of their
     /// own, as TiDB splits them when it creates the table.
     fn starts(&mut self, tables: &[TableSetup]) -> Vec<Key> {
         let mut optional = SortedSet::new();
@@ -96,16 +101,19 @@ impl SetupGenerator<'_> {
             }
             optional.extend([1_000, 2_000].map(|row| Key::record(table.id, row)));
         }
+
         let optional: Vec<Key> = optional.into_iter().collect();
-        let most = match self.beginning {
+        let max_optional = match self.beginning {
             Beginning::Anything => 11,
             Beginning::Whole => 4,
         };
-        let count = self.prng.between(0, most) as usize;
+        let count = self.prng.between(0, max_optional) as usize;
         needed.extend(self.prng.some_of(&optional, count));
         needed.into_iter().collect()
     }
 
+    /// Regions that cover all keys, each with `max_replicas` voters and its table's TiFlash
+    /// learners.
     fn regions(
         &mut self,
         stores: &[StoreSetup],
@@ -114,53 +122,69 @@ impl SetupGenerator<'_> {
     ) -> Vec<RegionSetup> {
         let starts = self.starts(tables);
         let ends: Vec<Key> = starts.iter().skip(1).cloned().chain([Key::default()]).collect();
-        let ranges = starts.into_iter().zip(ends).zip(1..);
-        ranges
-            .map(|((start, end), nth)| {
-                let has_rows = |table: &&TableSetup| Key::record_prefix(table.id) <= start;
-                let table = tables.iter().find(|table| start.table() == Some(table.id));
-                let table = match self.beginning {
-                    Beginning::Anything => table,
-                    Beginning::Whole => table.filter(has_rows),
-                };
-                let tiflash = table.map_or(0, |table| table.tiflash_replicas);
-                let peers = self.peers(1_000 + 20 * nth, stores, max_replicas, tiflash);
-                let id = RegionId(1_000 + 20 * nth);
-                let (version, conf_ver) = (self.prng.between(1, 90), self.prng.between(1, 30));
-                let epoch = RegionEpoch { version, conf_ver };
-                self.region(Region { id, start, end, epoch, peers }, stores)
-            })
-            .collect()
+        let mut regions = Vec::new();
+        for ((start, end), number) in starts.into_iter().zip(ends).zip(1..) {
+            // In a healthy cluster only the regions with a table's rows have TiFlash learners.
+            let has_rows = |table: &&TableSetup| start >= Key::record_prefix(table.id);
+            let table = tables.iter().find(|table| start.table() == Some(table.id));
+            let table = match self.beginning {
+                Beginning::Anything => table,
+                Beginning::Whole => table.filter(has_rows),
+            };
+            let learners = table.map_or(0, |table| table.tiflash_replicas);
+
+            // The gap between region ids leaves room for the peers' ids.
+            let id = RegionId(1_000 + 20 * number);
+            let peers = self.peers(id.0, stores, max_replicas, learners);
+            let version = self.prng.between(1, 90);
+            let conf_ver = self.prng.between(1, 30);
+            let epoch = RegionEpoch { version, conf_ver };
+            regions.push(self.region(Region { id, start, end, epoch, peers }, stores));
+        }
+        regions
     }
 
+    /// Voters on random TiKV stores and learners on random TiFlash stores. Their ids follow the
+    /// region's id.
     fn peers(
         &mut self,
-        region: u64,
+        region_id: u64,
         stores: &[StoreSetup],
         voters: u64,
         learners: u64,
     ) -> Vec<Peer> {
-        let on = |engine| -> Vec<StoreId> {
-            let of = stores.iter().filter(|store| store.meta.engine == engine);
-            of.map(|store| store.meta.id).collect()
+        let stores_of = |engine| -> Vec<StoreId> {
+            let matching = stores.iter().filter(|store| store.meta.engine == engine);
+            matching.map(|store| store.meta.id).collect()
         };
-        let voters = self.prng.some_of(&on(Engine::TiKv), voters as usize);
-        let learners = self.prng.some_of(&on(Engine::TiFlash), learners as usize);
+        let voters = self.prng.some_of(&stores_of(Engine::TiKv), voters as usize);
+        let learners = self.prng.some_of(&stores_of(Engine::TiFlash), learners as usize);
         let voters = voters.into_iter().map(|store| (store, PeerRole::Voter));
         let learners = learners.into_iter().map(|store| (store, PeerRole::Learner));
         let members = voters.chain(learners).zip(1..);
-        members.map(|((store, role), nth)| Peer { id: PeerId(region + nth), store, role }).collect()
+        members
+            .map(|((store, role), number)| Peer { id: PeerId(region_id + number), store, role })
+            .collect()
     }
 
+    /// A region's initial state: usually with a leader and, unless the cluster is healthy,
+    /// sometimes with a member that is missing or destroyed on its store.
     fn region(&mut self, region: Region, stores: &[StoreSetup]) -> RegionSetup {
-        let runs =
+        let is_running =
             |peer: &&Peer| stores.iter().any(|store| store.meta.id == peer.store && store.running);
         let is_voter = |peer: &&Peer| peer.role == PeerRole::Voter;
-        let can_lead: Vec<StoreId> =
-            region.peers.iter().filter(is_voter).filter(runs).map(|peer| peer.store).collect();
+        let can_lead: Vec<StoreId> = region
+            .peers
+            .iter()
+            .filter(is_voter)
+            .filter(is_running)
+            .map(|peer| peer.store)
+            .collect();
         let has_leader = !can_lead.is_empty() && !self.prng.once_in(4);
         let leader = has_leader.then(|| self.prng.one_of(&can_lead));
-        let (mut missing, mut tombstones) = (SortedSet::new(), SortedMap::new());
+
+        let mut missing = SortedSet::new();
+        let mut tombstones = SortedMap::new();
         if self.beginning == Beginning::Anything {
             for peer in region.peers.iter().filter(|peer| leader != Some(peer.store)) {
                 match self.prng.between(1, 30) {

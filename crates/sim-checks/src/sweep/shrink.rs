@@ -1,4 +1,5 @@
-//! Looks for less that fails the same way: fewer actions, then fewer stores, tables and regions.
+//! Shrinks a failing plan of a random run, while it keeps its anomaly: first to fewer actions, then
+//! to fewer stores, tables and regions.
 
 use explore::shrink::{leave_out, without};
 use scenario::{Line, Scenario, Step, Text};
@@ -13,10 +14,10 @@ use super::{Action, Plan};
 /// How many shorter plans are tried at most.
 const TRIES: usize = 600;
 
-/// The smallest plan found that still comes to this finding. A plan that does not come to it stays
-/// as it is.
-pub fn shrink(plan: &Plan, finding: Anomaly) -> Plan {
-    let mut shrinker = Shrinker { best: plan.clone(), finding, tries: 0 };
+/// The smallest plan found that still shows this anomaly. A plan that does not show it is returned
+/// unchanged.
+pub fn shrink(plan: &Plan, anomaly: Anomaly) -> Plan {
+    let mut shrinker = Shrinker { best: plan.clone(), anomaly, tries: 0 };
     shrinker.leave_out_actions();
     loop {
         let before = shrinker.best.clone();
@@ -24,7 +25,7 @@ pub fn shrink(plan: &Plan, finding: Anomaly) -> Plan {
         shrinker.leave_out_tables();
         shrinker.join_regions();
         shrinker.leave_out_actions();
-        if shrinker.best == before || TRIES <= shrinker.tries {
+        if shrinker.best == before || shrinker.tries >= TRIES {
             return shrinker.best;
         }
     }
@@ -32,18 +33,19 @@ pub fn shrink(plan: &Plan, finding: Anomaly) -> Plan {
 
 struct Shrinker {
     best: Plan,
-    finding: Anomaly,
+    anomaly: Anomaly,
     tries: usize,
 }
 
 impl Shrinker {
-    /// Takes the plan if it can be played and comes to the finding.
+    /// Runs a smaller plan, and keeps it if it still shows the anomaly. Returns whether it does.
     fn offer(&mut self, plan: Plan) -> bool {
-        if TRIES <= self.tries || plan.setup.check().is_err() {
+        if self.tries >= TRIES || plan.setup.check().is_err() {
             return false;
         }
         self.tries += 1;
-        let fails = SweepRun::of(&plan).found.iter().any(|found| found.finding == self.finding);
+        let findings = SweepRun::of(&plan).found;
+        let fails = findings.iter().any(|finding| finding.anomaly == self.anomaly);
         if fails {
             self.best = plan;
         }
@@ -57,6 +59,7 @@ impl Shrinker {
         });
     }
 
+    /// Tries the plan without each store in turn, and so without its peers and the actions on it.
     fn leave_out_stores(&mut self) {
         for store in self.best.setup.stores.clone() {
             let id = store.meta.id;
@@ -83,22 +86,22 @@ impl Shrinker {
         }
     }
 
-    /// Two neighbours become one region, with the members of the first.
+    /// Tries to join each region with the next; the result has the members of the first.
     fn join_regions(&mut self) {
-        let mut at = 0;
-        while at + 1 < self.best.setup.regions.len() {
+        let mut index = 0;
+        while index + 1 < self.best.setup.regions.len() {
             let mut plan = self.best.clone();
             plan.setup.regions.sort_by(|a, b| a.region.start.cmp(&b.region.start));
-            let second = plan.setup.regions.remove(at + 1);
-            plan.setup.regions[at].region.end = second.region.end;
+            let second = plan.setup.regions.remove(index + 1);
+            plan.setup.regions[index].region.end = second.region.end;
             if !is_aligned(&plan.setup) || !self.offer(plan) {
-                at += 1;
+                index += 1;
             }
         }
     }
 }
 
-/// Whether no region reaches across the edge of a table's rows: PD would have to split it first.
+/// Whether no region crosses the boundary of a table's rows: PD would have to split it first.
 fn is_aligned(setup: &Setup) -> bool {
     let edges: Vec<Key> = setup
         .tables
@@ -107,13 +110,14 @@ fn is_aligned(setup: &Setup) -> bool {
             [Key::record_prefix(table.id), Key::table_prefix(TableId(table.id.0 + 1))]
         })
         .collect();
-    let straddles = |setup: &RegionSetup| {
-        let region = &setup.region;
+    let straddles = |placed: &RegionSetup| {
+        let region = &placed.region;
         edges.iter().any(|edge| region.start < *edge && region.contains(edge))
     };
     !setup.regions.iter().any(straddles)
 }
 
+/// Whether an action refers to the table.
 fn names(action: &Action, table: &str) -> bool {
     match action {
         Action::Command(Command::SetTiflashReplica { table: named, .. }) => named == table,
@@ -121,44 +125,32 @@ fn names(action: &Action, table: &str) -> bool {
             Command::SetLoad { tables, .. }
             | Command::SetReads { tables, .. }
             | Command::SetQueries { tables, .. },
-        ) => tables.iter().any(|t| t == table),
+        ) => tables.iter().any(|named| named == table),
         Action::Command(_) | Action::Wait(_) | Action::Upgrade(_) => false,
     }
 }
 
-/// The plan and what operators did after it as a scenario that can be run, contrasted and read.
-/// A change to another release on the way has no words there and is left out.
-pub fn as_scenario(plan: &Plan, finding: Anomaly) -> Scenario {
+/// The plan and the repair after it, as a scenario with one step for each. Upgrades are left out,
+/// as a scenario cannot express them.
+pub fn as_scenario(plan: &Plan, anomaly: Anomaly) -> Scenario {
     let sweep_run = SweepRun::of(plan);
-    let of = |actions: &[Action]| -> Vec<Line> {
-        let requests = actions.iter().filter_map(Action::request);
-        requests
-            .map(|request| Line { number: 0, written: String::new(), request, checks: Vec::new() })
-            .collect()
-    };
-    let length = sweep_run.actions.iter().map(|action| match action {
+    let (plan_actions, repair_actions) =
+        sweep_run.actions.split_at(plan.actions.len().min(sweep_run.actions.len()));
+    let waits = sweep_run.actions.iter().map(|action| match action {
         Action::Wait(ms) => *ms,
         Action::Command(_) | Action::Upgrade(_) => 0,
     });
+    let name = anomaly.name();
+    let occurrence = sweep_run.found.iter().find(|occurrence| occurrence.anomaly == anomaly);
+    let details = occurrence.map_or(name, |occurrence| occurrence.details.as_str());
+    let other_release =
+        if plan.release == Release::V8_5_8 { Release::V8_5_2 } else { Release::V8_5_8 };
+
     let both = |en: &str, zh: &str| Text { en: en.to_owned(), zh: zh.to_owned() };
-    let name = finding.name();
-    let what = sweep_run.found.iter().find(|found| found.finding == finding);
-    let what = what.map_or(name, |found| found.what.as_str());
-    let other = match plan.release == Release::V8_5_8 {
-        true => Release::V8_5_2,
-        false => Release::V8_5_8,
-    };
-    let at = plan.actions.len().min(sweep_run.actions.len());
-    let step = |title: Text, text: Text, actions: &[Action]| Step {
-        title,
-        text,
-        lines: of(actions),
-        ..Step::default()
-    };
     Scenario {
         id: format!("seed-{}", plan.seed),
         title: both(&format!("Seed {}: {name}", plan.seed), &format!("种子 {}：{name}", plan.seed)),
-        opening: both(&format!("In the end {what}."), &format!("最终：{what}。")),
+        opening: both(&format!("In the end {details}."), &format!("最终：{details}。")),
         seed: plan.seed,
         variant: 0,
         minutes: None,
@@ -167,21 +159,27 @@ pub fn as_scenario(plan: &Plan, finding: Anomaly) -> Scenario {
         input: Default::default(),
         setup: plan.setup.clone(),
         steps: vec![
-            step(
+            scenario_step(
                 both("What happens", "发生了什么"),
                 both("Faults, and what people do meanwhile.", "故障，以及人们在此期间的操作。"),
-                &sweep_run.actions[..at],
+                plan_actions,
             ),
-            step(
+            scenario_step(
                 both("Convergence", "故障停止之后"),
                 both("Faults stop, and operators mend what they can.", "故障停止，运维尽力修复。"),
-                &sweep_run.actions[at..],
+                repair_actions,
             ),
         ],
-        end: Millis(length.sum::<u64>().max(CONVERGENCE_MS)),
-        releases: scenario::Releases::two(plan.release, other),
+        end: Millis(waits.sum::<u64>().max(CONVERGENCE_MS)),
+        releases: scenario::Releases::two(plan.release, other_release),
         causes: Vec::new(),
         exercise: None,
         expectations: Vec::new(),
     }
+}
+
+fn scenario_step(title: Text, text: Text, actions: &[Action]) -> Step {
+    let line = |request| Line { number: 0, written: String::new(), request, checks: Vec::new() };
+    let lines = actions.iter().filter_map(Action::request).map(line).collect();
+    Step { title, text, lines, ..Step::default() }
 }

@@ -52,10 +52,10 @@ fn nothing_fails_under_8_5_8_but_what_is_listed() {
 
 #[test]
 fn dead_learners_are_found_under_8_5_2_and_not_under_8_5_8() {
-    let (seed, finding) = (*DEAD_LEARNER_IN_8_5_2, Anomaly::DeadLearner);
+    let (seed, anomaly) = (*DEAD_LEARNER_IN_8_5_2, Anomaly::DeadLearner);
     let comes_to = |release| {
         let found = SweepRun::of(&Plan::under(seed, release)).found;
-        found.iter().any(|found| found.finding == finding)
+        found.iter().any(|found| found.anomaly == anomaly)
     };
     assert!(comes_to(Release::V8_5_2) && !comes_to(Release::V8_5_8), "seed {seed}");
 }
@@ -64,14 +64,14 @@ fn dead_learners_are_found_under_8_5_2_and_not_under_8_5_8() {
 fn a_live_store_on_a_black_list_is_found_under_8_5_7_and_not_under_8_5_8() {
     let seed = first(Anomaly::BlacklistedLiveStore, Release::V8_5_7);
     let found = SweepRun::of(&Plan::under(seed, Release::V8_5_8)).found;
-    assert!(found.iter().all(|found| found.finding != Anomaly::BlacklistedLiveStore));
+    assert!(found.iter().all(|found| found.anomaly != Anomaly::BlacklistedLiveStore));
 }
 
 /// The blacklist keeps the Regions of a recovery without a leader, so a restarted PD has old ones.
 #[test]
 fn a_table_of_outdated_regions_is_explained_by_those_without_a_leader() {
     let found = SweepRun::of(&Plan::under(4953, Release::V8_5_7)).found;
-    let kinds = SortedSet::from_iter(found.iter().map(|found| found.finding));
+    let kinds = SortedSet::from_iter(found.iter().map(|found| found.anomaly));
     assert_eq!(kinds, SortedSet::from([Anomaly::BlacklistedLiveStore]));
 }
 
@@ -80,13 +80,13 @@ fn a_table_of_outdated_regions_is_explained_by_those_without_a_leader() {
 fn what_auto_detect_gets_wrong_is_named_by_what_brings_it_about() {
     let found = |seed, release| SweepRun::of(&Plan::under(seed, release)).found;
     let (joint, orphan) = (found(883, Release::V8_5_8), found(903, Release::V8_5_7));
-    for (found, finding, release) in [
+    for (found, anomaly, release) in [
         (&joint, Anomaly::JointUndetected, Release::V8_5_8),
         (&orphan, Anomaly::OrphanCountsAsFailed, Release::V8_5_7),
     ] {
-        assert!(found.iter().any(|found| found.finding == finding), "{found:?}");
+        assert!(found.iter().any(|found| found.anomaly == anomaly), "{found:?}");
         let knobs = release.knobs();
-        assert!(found.iter().all(|found| known(found.finding, &knobs).is_some()), "{found:?}");
+        assert!(found.iter().all(|found| known(found.anomaly, &knobs).is_some()), "{found:?}");
     }
 }
 
@@ -96,8 +96,8 @@ fn what_auto_detect_gets_wrong_is_named_by_what_brings_it_about() {
 fn a_tombstone_that_is_newer_than_the_recovered_region_is_named() {
     let release = Release::V8_5_2;
     let found = SweepRun::of(&Plan::under(704, release)).found;
-    assert!(found.iter().any(|found| found.finding == Anomaly::NewerTombstone), "{found:?}");
-    let is_known = |found: &Found| known(found.finding, &release.knobs()).is_some();
+    assert!(found.iter().any(|found| found.anomaly == Anomaly::NewerTombstone), "{found:?}");
+    let is_known = |found: &Found| known(found.anomaly, &release.knobs()).is_some();
     assert!(found.iter().all(is_known), "{found:?}");
 }
 
@@ -106,25 +106,25 @@ static DEAD_LEARNER_IN_8_5_2: LazyLock<u64> =
     LazyLock::new(|| first(Anomaly::DeadLearner, Release::V8_5_2));
 
 /// The first seed that comes to a finding, which has to be one of the first few hundred.
-fn first(finding: Anomaly, release: Release) -> u64 {
+fn first(anomaly: Anomaly, release: Release) -> u64 {
     let finds = |seed: &u64| {
         let found = SweepRun::of(&Plan::under(*seed, release)).found;
-        found.iter().any(|found| found.finding == finding)
+        found.iter().any(|found| found.anomaly == anomaly)
     };
-    (0..300).find(finds).unwrap_or_else(|| panic!("no seed comes to {finding:?}"))
+    (0..300).find(finds).unwrap_or_else(|| panic!("no seed comes to {anomaly:?}"))
 }
 
 #[test]
 fn a_failing_seed_is_shortened_and_its_scenario_comes_to_the_same_end() {
-    let (finding, release) = (Anomaly::DeadLearner, Release::V8_5_2);
+    let (anomaly, release) = (Anomaly::DeadLearner, Release::V8_5_2);
     let plan = Plan::under(*DEAD_LEARNER_IN_8_5_2, release);
-    let short = shrink(&plan, finding);
+    let short = shrink(&plan, anomaly);
     assert!(short.actions.len() < plan.actions.len(), "{short}");
     assert!(short.setup.stores.len() <= plan.setup.stores.len());
     let sweep_run = SweepRun::of(&short);
-    assert!(sweep_run.found.iter().any(|found| found.finding == finding));
+    assert!(sweep_run.found.iter().any(|found| found.anomaly == anomaly));
 
-    let text = as_scenario(&short, finding).to_string();
+    let text = as_scenario(&short, anomaly).to_string();
     let scenario = Scenario::parse("short.scn", &text).expect("what is written can be read");
     assert_eq!(scenario.to_string(), text);
     assert_eq!(scenario.setup, short.setup);
@@ -272,28 +272,28 @@ fn as_text(plan: &Plan) -> String {
 
 #[test]
 fn a_broken_invariant_is_never_a_known_limit() {
-    let listed = KNOWN_LIMITS.iter().map(|limit| limit.finding);
-    assert!(listed.clone().all(|finding| !matches!(finding, Anomaly::BrokenInvariant(_))));
+    let listed = KNOWN_LIMITS.iter().map(|limit| limit.anomaly);
+    assert!(listed.clone().all(|anomaly| !matches!(anomaly, Anomaly::BrokenInvariant(_))));
     for limit in &KNOWN_LIMITS {
         assert!(!limit.source.is_empty() && !limit.sentence.is_empty());
         assert!(Release::ALL.iter().any(|release| (limit.applies)(&release.knobs())));
     }
     let knobs = Release::V8_5_8.knobs();
-    for finding in [Anomaly::DeadLearner, Anomaly::BlacklistedLiveStore, Anomaly::RecoveryFailed] {
-        assert!(known(finding, &knobs).is_none(), "8.5.8 has {finding:?}");
+    for anomaly in [Anomaly::DeadLearner, Anomaly::BlacklistedLiveStore, Anomaly::RecoveryFailed] {
+        assert!(known(anomaly, &knobs).is_none(), "8.5.8 has {anomaly:?}");
     }
 }
 
 #[test]
 fn a_summary_names_each_finding_once_a_trial_with_its_first_seed() {
-    let found = |finding, what: &str| Found { finding, what: what.to_owned() };
+    let found = |anomaly, details: &str| Found { anomaly, details: details.to_owned() };
     let invariant = Anomaly::BrokenInvariant(Invariant::EpochMonotone);
     let mut summary = Summary::new(Release::V8_5_8);
     summary.count(9, &[found(invariant, "late"), found(Anomaly::LoopForErasedStore, "a loop")]);
     summary.count(4, &[found(invariant, "early"), found(invariant, "again")]);
     summary.count(5, &[]);
     assert_eq!(summary.trials_with(invariant), 2);
-    let failures: Vec<_> = summary.failures().map(|(f, t)| (f, t.first, &*t.what)).collect();
+    let failures: Vec<_> = summary.failures().map(|(f, t)| (f, t.first, &*t.details)).collect();
     assert_eq!(failures, [(invariant, 4, "early")]);
     let printed = summary.to_string();
     assert!(printed.contains("3 seeds under 8.5.8, 1 of them without a finding"), "{printed}");

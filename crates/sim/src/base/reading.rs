@@ -1,9 +1,10 @@
-//! How a cluster reads its knobs, and which other knobs would have led to the same run.
+//! How a cluster reads its release behaviors, and which other values would have given the same run.
 //!
-//! Most runs meet few of the behaviors in which releases differ. So a cluster never takes a knob's
-//! value and leaves: it says what it decides by it, and the other values are tried on that decision
-//! too. Those that have agreed every time stay in [`AlikeKnobs`], and a comparison of releases need
-//! not play them. Ask as late and as narrowly as possible, since each disagreement costs it a play.
+//! Most runs depend on few of the behaviors in which releases differ. So code never just reads a
+//! value: it passes its decision to [`BehaviorReader::decide`], which tries the other values too.
+//! Values that have always agreed stay in [`EquivalentBehaviors`], and a comparison of releases
+//! need not simulate them. Decide as late and as narrowly as possible: each disagreement costs a
+//! run.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU8, Ordering};
@@ -43,16 +44,21 @@ impl KnobReader {
     /// is also called with the other values.
     pub fn decide<B: Behavior, R: PartialEq>(&self, decision: impl Fn(B) -> R) -> R {
         const { assert!(B::ALL.len() <= Values::BITS as usize) };
-        let own = B::KNOB.get(&self.knobs);
-        let decided = decision(B::ALL[own]);
+        let own_index = B::KNOB.get(&self.knobs);
+        let result = decision(B::ALL[own_index]);
         let differing = &self.differing[B::KNOB as usize];
-        let known = differing.load(Ordering::Relaxed);
-        for (at, other) in B::ALL.iter().enumerate() {
-            if at != own && known & (1 << at) == 0 && decision(*other) != decided {
-                differing.fetch_or(1 << at, Ordering::Relaxed);
+
+        // Mark each other value that would have decided differently.
+        let known_to_differ = differing.load(Ordering::Relaxed);
+        for (index, other) in B::ALL.iter().enumerate() {
+            if index != own_index
+                && known_to_differ & (1 << index) == 0
+                && decision(*other) != result
+            {
+                differing.fetch_or(1 << index, Ordering::Relaxed);
             }
         }
-        decided
+        result
     }
 
     pub(crate) fn is<B: Behavior>(&self, value: B) -> bool {

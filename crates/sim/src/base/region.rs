@@ -76,19 +76,16 @@ impl Key {
         }
     }
 
-    /// A key about half-way from `start` to `end`, and inside; `None` where there is no room. What
-    /// the data is like is not known here: of a table whose last row is unknown, a thousand rows
-    /// count as half. TiKV: `split_check`, which looks at the data.
+    /// A key about halfway between `start` and `end`; `None` if no key lies between them. TiKV's
+    /// `split_check` looks at the data, which the simulation lacks. So if the range has no last
+    /// row, it is split a thousand rows after its first.
     pub fn middle(start: &Key, end: &Key) -> Option<Key> {
-        let rows_from = |table| match start == &Key::record_prefix(table) {
-            true => Some(0),
-            false => start.row(),
-        };
         let by_row = start.table().and_then(|table| {
-            let from = rows_from(table)?;
-            let row = match end.row().filter(|_| end.table() == Some(table)) {
-                Some(to) => from + to.checked_sub(from)? / 2,
-                None => from.checked_add(1_000)?,
+            let first_row = if *start == Key::record_prefix(table) { 0 } else { start.row()? };
+            let end_row = if end.table() == Some(table) { end.row() } else { None };
+            let row = match end_row {
+                Some(end_row) => first_row + end_row.checked_sub(first_row)? / 2,
+                None => first_row.checked_add(1_000)?,
             };
             Some(Key::record(table, row))
         });
@@ -100,14 +97,16 @@ impl Key {
     fn half_way(start: &Key, end: &Key) -> Key {
         let length = start.0.len().max(end.0.len()) + 1;
         let last = if end.is_empty() { 0xFF } else { 0 };
-        let digit = |key: &Key, at: usize, rest: u8| u16::from(*key.0.get(at).unwrap_or(&rest));
+        let digit =
+            |key: &Key, index: usize, padding: u8| u16::from(*key.0.get(index).unwrap_or(&padding));
+        // Add the keys byte by byte with carry, then shift the sum right by one bit.
         let mut sum = vec![0; length + 1];
-        for at in (0..length).rev() {
-            let both = digit(start, at, 0) + digit(end, at, last) + sum[at + 1];
-            sum[at + 1] = both & 0xFF;
-            sum[at] = both >> 8;
+        for index in (0..length).rev() {
+            let both = digit(start, index, 0) + digit(end, index, last) + sum[index + 1];
+            sum[index + 1] = both & 0xFF;
+            sum[index] = both >> 8;
         }
-        let halves = (0..length).map(|at| (sum[at] & 1) << 7 | sum[at + 1] >> 1);
+        let halves = (0..length).map(|index| (sum[index] & 1) << 7 | sum[index + 1] >> 1);
         Key::new(&halves.map(|byte| byte as u8).collect::<Vec<u8>>())
     }
 

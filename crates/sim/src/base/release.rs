@@ -1,8 +1,9 @@
-//! What differs by release, as values: [`Release`] maps to [`Knobs`], one field a behaviour.
+//! The behaviors in which releases differ. Each [`Release`] maps to [`ReleaseBehaviors`], with one
+//! field for each behavior; files and flags call a behavior a *knob*.
 //!
-//! A world is a cluster under one set of knobs. Nothing outside this file compares versions, and
-//! each knob is read at the one place where it acts, through a [`KnobReader`](crate::KnobReader).
-//! Versions and pull requests are those at which TiKV, PD or TiDB changed.
+//! Nothing outside this file compares versions. Each behavior is read at the one place where it
+//! acts, through a [`BehaviorReader`](crate::BehaviorReader). Versions and pull requests are those
+//! at which TiKV, PD or TiDB changed. A *line* is a major and minor version, such as 8.5.
 //!
 //! To add a release, add a value to `releases!`; if nothing changed in it, raise the last patch
 //! release of the one before.
@@ -1093,7 +1094,7 @@ impl Version {
     fn parse(text: &str) -> Option<Version> {
         let mut numbers = text.split('.').map(|part| {
             let is_number = part.bytes().all(|byte| byte.is_ascii_digit());
-            part.parse().ok().filter(|_| is_number)
+            if is_number { part.parse().ok() } else { None }
         });
         let (major, minor, patch) = (numbers.next()??, numbers.next()??, numbers.next()??);
         numbers.next().is_none().then_some(Version { line: (major, minor), patch })

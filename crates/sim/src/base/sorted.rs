@@ -100,14 +100,14 @@ impl<K: Ord, V> SortedMap<K, V> {
     where
         K: Borrow<Q>,
     {
-        self.find(key).ok().map(|at| &self.entries[at].1)
+        self.find(key).ok().map(|index| &self.entries[index].1)
     }
 
     pub fn get_mut<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<&mut V>
     where
         K: Borrow<Q>,
     {
-        self.find(key).ok().map(|at| &mut self.entries[at].1)
+        self.find(key).ok().map(|index| &mut self.entries[index].1)
     }
 
     pub fn contains_key<Q: Ord + ?Sized>(&self, key: &Q) -> bool
@@ -119,9 +119,9 @@ impl<K: Ord, V> SortedMap<K, V> {
 
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
         match self.place(&key) {
-            Ok(at) => Some(std::mem::replace(&mut self.entries[at].1, value)),
-            Err(at) => {
-                self.entries.insert(at, (key, value));
+            Ok(index) => Some(std::mem::replace(&mut self.entries[index].1, value)),
+            Err(index) => {
+                self.entries.insert(index, (key, value));
                 None
             }
         }
@@ -139,12 +139,12 @@ impl<K: Ord, V> SortedMap<K, V> {
     where
         K: Borrow<Q>,
     {
-        self.find(key).ok().map(|at| self.entries.remove(at).1)
+        self.find(key).ok().map(|index| self.entries.remove(index).1)
     }
 
     pub fn entry(&mut self, key: K) -> Entry<'_, K, V> {
-        let place = self.place(&key);
-        Entry { map: self, key, place }
+        let position = self.place(&key);
+        Entry { map: self, key, place: position }
     }
 
     /// The entries whose keys are in a range.
@@ -186,11 +186,11 @@ pub struct Entry<'a, K, V> {
 
 impl<'a, K, V> Entry<'a, K, V> {
     pub fn or_insert_with(self, make: impl FnOnce() -> V) -> &'a mut V {
-        let at = self.place.unwrap_or_else(|at| {
-            self.map.entries.insert(at, (self.key, make()));
-            at
+        let index = self.place.unwrap_or_else(|index| {
+            self.map.entries.insert(index, (self.key, make()));
+            index
         });
-        &mut self.map.entries[at].1
+        &mut self.map.entries[index].1
     }
 
     pub fn or_insert(self, value: V) -> &'a mut V {
@@ -263,7 +263,7 @@ impl<T: Ord> SortedSet<T> {
     where
         T: Borrow<Q>,
     {
-        self.items.binary_search_by(|here| here.borrow().cmp(item)).is_ok()
+        self.items.binary_search_by(|existing| existing.borrow().cmp(item)).is_ok()
     }
 
     pub fn range<Q: Ord + ?Sized, R: RangeBounds<Q>>(&self, range: R) -> slice::Iter<'_, T>
@@ -275,14 +275,14 @@ impl<T: Ord> SortedSet<T> {
 
     /// Adds an item; whether it was not there before.
     pub fn insert(&mut self, item: T) -> bool {
-        let place = match self.items.last() {
+        let position = match self.items.last() {
             Some(last) if item <= *last => self.items.binary_search(&item),
             _ => Err(self.items.len()),
         };
-        if let Err(at) = place {
-            self.items.insert(at, item);
+        if let Err(index) = position {
+            self.items.insert(index, item);
         }
-        place.is_err()
+        position.is_err()
     }
 
     /// Removes an item; whether it was there.
@@ -290,11 +290,11 @@ impl<T: Ord> SortedSet<T> {
     where
         T: Borrow<Q>,
     {
-        let place = self.items.binary_search_by(|here| here.borrow().cmp(item));
-        if let Ok(at) = place {
-            self.items.remove(at);
+        let position = self.items.binary_search_by(|existing| existing.borrow().cmp(item));
+        if let Ok(index) = position {
+            self.items.remove(index);
         }
-        place.is_ok()
+        position.is_ok()
     }
 
     /// Moves all items of `other` into this set.

@@ -36,28 +36,29 @@ impl<T> Order<T> for [T] {
 }
 
 fn apply<T>(items: &mut [T], swaps: &[usize]) {
-    for (place, other) in swaps.iter().enumerate() {
-        items.swap(place, *other);
+    for (position, other) in swaps.iter().enumerate() {
+        items.swap(position, *other);
     }
 }
 
-/// For each place in turn, the place to swap it with. Empty if the items are in order.
+/// The swaps that sort `length` items: for each position in turn, the position to swap it with.
+/// Empty if the items are already sorted.
 #[inline(never)]
 fn swaps(length: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize> {
-    if (1..length).all(|at| compare(at - 1, at).is_le()) {
+    if (1..length).all(|index| compare(index - 1, index).is_le()) {
         return Vec::new();
     }
-    let mut from = Vec::from_iter(0..length);
-    from.sort_by(|a, b| compare(*a, *b));
+    let mut source = Vec::from_iter(0..length);
+    source.sort_by(|a, b| compare(*a, *b));
     // An item from an earlier place has been swapped away by then, perhaps several times.
-    for place in 0..length {
-        let mut other = from[place];
-        while other < place {
-            other = from[other];
+    for position in 0..length {
+        let mut other = source[position];
+        while other < position {
+            other = source[other];
         }
-        from[place] = other;
+        source[position] = other;
     }
-    from
+    source
 }
 
 #[cfg(test)]

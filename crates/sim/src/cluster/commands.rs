@@ -1,4 +1,8 @@
-//! What each command does to the cluster. Checks come first and change nothing; then it is done.
+//! Checks and executes commands. [`Cluster::check_command`] changes nothing, and finds every reason
+//! for a refusal, so that `execute` cannot fail.
+//!
+//! With [`ReplicaChange::WhenConverged`], a change of a table's TiFlash replicas is *held* back
+//! until the table passes a health check.
 
 use super::Cluster;
 use crate::base::ids::{EventId, StoreId, TableId};
@@ -17,7 +21,7 @@ use crate::tidb::clients;
 use crate::tikv::raftstore::Store;
 
 impl Cluster {
-    /// Whether `command` can be carried out now.
+    /// Checks whether `command` can be executed now.
     pub fn check_command(&self, command: &Command) -> Result<(), Refusal> {
         match command {
             Command::StopStores(stores) => self.check_stop(stores),
@@ -25,10 +29,12 @@ impl Cluster {
             Command::AddStores(stores) => {
                 stores.iter().try_for_each(|meta| self.check_add_store(meta))
             }
-            Command::LoseDisk(store) => match self.known(*store)?.has_process() {
-                true => Err(Refusal::DiskInUse(*store)),
-                false => Ok(()),
-            },
+            Command::LoseDisk(store) => {
+                if self.known(*store)?.has_process() {
+                    return Err(Refusal::DiskInUse(*store));
+                }
+                Ok(())
+            }
             Command::Cut(links) | Command::Delay { links, .. } => self.check_links(links),
             Command::SetMessageFaults { links, percent, .. } => {
                 self.check_message_faults(links, *percent)
@@ -50,10 +56,10 @@ impl Cluster {
                 self.table(table)?;
                 self.check_pd_for_tidb()?;
                 let stores = self.tiflash_stores();
-                match stores < *count {
-                    true => Err(Refusal::TooManyTiflashReplicas { wanted: *count, stores }),
-                    false => Ok(()),
+                if *count > stores {
+                    return Err(Refusal::TooManyTiflashReplicas { wanted: *count, stores });
                 }
+                Ok(())
             }
             Command::Table(command) => self.check_table_command(command),
             Command::Pd(command) => self.pd.check(self.ctx.now, command),
@@ -72,21 +78,23 @@ impl Cluster {
         table.map(|table| table.id).ok_or_else(|| Refusal::UnknownTable(name.to_string()))
     }
 
-    /// TiDB changes nothing while it reaches no PD.
+    /// Refuses a statement while PD is not serving, because TiDB needs PD for every change.
     pub(super) fn check_pd_for_tidb(&self) -> Result<(), Refusal> {
-        match self.pd.is_serving() {
-            true => Ok(()),
-            false => Err(Refusal::Pd(PdFault::UnreachableFromTidb)),
+        if !self.pd.is_serving() {
+            return Err(Refusal::Pd(PdFault::UnreachableFromTidb));
         }
+        Ok(())
     }
 
+    /// The number of TiFlash stores that PD knows, without Tombstones.
     fn tiflash_stores(&self) -> u64 {
-        let counts = |record: &&crate::pd::stores::StoreRecord| {
+        let is_tiflash_in_service = |record: &&crate::pd::stores::StoreRecord| {
             record.meta.engine == Engine::TiFlash && record.state != StoreState::Tombstone
         };
-        self.pd.stores().values().filter(counts).count() as u64
+        self.pd.stores().values().filter(is_tiflash_in_service).count() as u64
     }
 
+    /// Checks that each store exists, and has a process to stop.
     pub(super) fn check_stop(&self, stores: &[StoreId]) -> Result<(), Refusal> {
         for store in stores {
             if !self.known(*store)?.has_process() {
@@ -96,7 +104,8 @@ impl Cluster {
         Ok(())
     }
 
-    /// Carries out a command that was checked. `cause` is the event of its acceptance.
+    /// Executes a command that has passed [`Cluster::check_command`]. `cause` is the command's
+    /// event.
     pub(super) fn carry_out(&mut self, command: &Command, cause: EventId) {
         match command {
             Command::StopStores(stores) => {
@@ -155,18 +164,23 @@ impl Cluster {
         }
     }
 
-    /// Carries out a change of a table's replicas, or puts it off. Asking for the same number again
-    /// does nothing, even if PD has lost the rule. TiDB: `executor.go:shouldModifyTiFlashReplica`.
+    /// Changes the number of a table's TiFlash replicas, or holds the change back if the table is
+    /// unhealthy.
     fn change_replicas(&mut self, table: TableId, count: u64, cause: EventId) {
-        let unchanged = (table, count, None);
-        if 0 < count && self.tidb.tables().any(|it| (it.id, it.replica_count, it.held) == unchanged)
-        {
+        // Asking for the same number again does nothing, even if PD has lost the rule.
+        // TiDB: `executor.go:shouldModifyTiFlashReplica`.
+        let is_unchanged = self.tidb.tables().any(|current| {
+            current.id == table && current.replica_count == count && current.held.is_none()
+        });
+        if count > 0 && is_unchanged {
             return;
         }
+
         let issues = self.reasons_to_hold(table, count);
         if issues.is_empty() {
             return self.write_rule(table, count, cause);
         }
+
         self.tidb.hold(table, count);
         let mut causes: Vec<EventId> =
             issues.iter().filter_map(|issue| issue.cause(&self.ctx.events)).collect();
@@ -175,8 +189,8 @@ impl Cluster {
         self.ctx.emit(EventKind::ReplicaChangeHeld { table, count, issues }, causes);
     }
 
-    /// What puts a change off. One that takes every replica away never waits: it is what rids a
-    /// region of learners that will not answer.
+    /// The health issues that hold a change of replicas back. A change to 0 never waits, because
+    /// that is how a Region gets rid of dead learners.
     fn reasons_to_hold(&self, table: TableId, count: u64) -> Vec<HealthIssue> {
         match self.ctx.knobs.read() {
             ReplicaChange::WhenConverged if 0 < count => self.health_of(Scope::Table(table)),
@@ -184,12 +198,12 @@ impl Cluster {
         }
     }
 
-    /// Carries out the changes that were put off, of the tables that are healthy by now.
+    /// Executes the held changes of all tables that have become healthy.
     pub(super) fn release_held_changes(&mut self) {
         for (table, count) in self.tidb.held() {
             if self.reasons_to_hold(table, count).is_empty() {
-                let held = self.ctx.events.latest(Subject::Table(table));
-                self.write_rule(table, count, held.expect("that it was held is an event"));
+                let held_event = self.ctx.events.latest(Subject::Table(table));
+                self.write_rule(table, count, held_event.expect("that it was held is an event"));
                 self.arm_pd();
             }
         }
@@ -203,6 +217,7 @@ impl Cluster {
         self.pd.set_tiflash_rule(self.ctx.now, table, count, cause);
     }
 
+    /// Checks the rate and the tables of a client load. `what` names its requests in the error.
     fn check_clients(
         &self,
         what: &'static str,
@@ -215,14 +230,15 @@ impl Cluster {
         tables.iter().try_for_each(|table| self.table(table).map(drop))
     }
 
-    fn set_clients(&mut self, ask: RequestKind, tables: &[String], per_minute: u64) {
+    /// Sets the rate of reads or writes on the named tables, or on all if none is named.
+    fn set_clients(&mut self, kind: RequestKind, tables: &[String], per_minute: u64) {
         let regions = clients::newest_regions(&self.stores);
         for table in self.tables_named(tables) {
-            self.clients.set(ask, table, per_minute, &regions, &mut self.ctx);
+            self.clients.set(kind, table, per_minute, &regions, &mut self.ctx);
         }
     }
 
-    /// The tables of these names, which were checked; all where none is named.
+    /// The IDs of the named tables; of all tables if `names` is empty.
     fn tables_named(&self, names: &[String]) -> Vec<TableId> {
         match names {
             [] => self.tidb.tables().map(|table| table.id).collect(),

@@ -1,5 +1,5 @@
-//! One query over a whole table, `SELECT COUNT(*)`, at one instant: what TiDB would answer once its
-//! retries have come to an end.
+//! Answers `SELECT COUNT(*)` at one instant, with the result that TiDB would give after all its
+//! retries.
 
 use crate::base::ids::{RegionId, TableId};
 use crate::base::region::{Key, Region};
@@ -8,47 +8,50 @@ use crate::proto::request::{ReadFrom, SqlError};
 use crate::tidb::clients::tiflash;
 
 impl Cluster {
-    /// How many rows clients have inserted into a table, as far as they are still there: each of
-    /// their writes inserts one, and what there was at the start is not counted. `None` if there is
-    /// no such table.
+    /// Counts the rows that clients have inserted into a table, and that still exist. Each write
+    /// inserts one row; the table starts out empty. `None` if there is no such table.
     pub fn count_rows(&self, table: &str, from: ReadFrom) -> Option<Result<u64, SqlError>> {
         let table = self.tidb().table(table)?.id;
         Some(self.count_rows_of(table, from))
     }
 
+    /// Walks over the table's Regions as PD knows them, and sums their rows.
     fn count_rows_of(&self, table: TableId, from: ReadFrom) -> Result<u64, SqlError> {
         if !self.pd().is_serving() {
             return Err(SqlError::PdServerTimeout);
         }
         let end = Key::table_prefix(TableId(table.0 + 1));
-        let mut next = Key::record_prefix(table);
+        let mut next_key = Key::record_prefix(table);
         let mut rows = 0;
-        while next < end {
-            let found = self.pd().regions_in(&next, &end).next().map(|info| info.region.clone());
-            let region = found.filter(|region| region.contains(&next));
+        while next_key < end {
+            let first_region =
+                self.pd().regions_in(&next_key, &end).next().map(|info| info.region.clone());
+            // If PD's first Region begins after the key, there is a gap.
+            let region = first_region.filter(|region| region.contains(&next_key));
             let region = region.ok_or(SqlError::RegionUnavailable)?;
             rows += self.rows_in(&region, table, from)?;
             if region.end.is_empty() {
                 break;
             }
-            next = region.end.clone();
+            next_key = region.end.clone();
         }
         Ok(rows)
     }
 
+    /// Counts the table's rows in one Region, or fails as a read from TiKV or TiFlash would.
     fn rows_in(&self, region: &Region, table: TableId, from: ReadFrom) -> Result<u64, SqlError> {
-        let rows = |region: RegionId| {
+        let rows_at_leader = |region: RegionId| {
             let leader = self.leader_of(region).filter(|peer| peer.force_leader().is_none());
             leader.map(|peer| peer.rows_of(table)).ok_or(SqlError::RegionUnavailable)
         };
         match from {
             ReadFrom::TiKv => match self.able_leader(region.id) {
-                Some(_) => rows(region.id),
+                Some(_) => rows_at_leader(region.id),
                 None if self.leader_stalls(region.id) => Err(SqlError::TikvServerTimeout),
                 None => Err(SqlError::RegionUnavailable),
             },
             ReadFrom::TiFlash if tiflash::is_served(region, &self.stores, &self.ctx) => {
-                rows(region.id)
+                rows_at_leader(region.id)
             }
             ReadFrom::TiFlash => Err(SqlError::TiflashServerTimeout),
         }

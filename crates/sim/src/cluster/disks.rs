@@ -13,14 +13,14 @@ impl Cluster {
         Some(self.ctx.disks.space(store, self.stores.get(&store)?.used_mib()))
     }
 
-    /// Whether full disks keep a Region from taking writes, whichever of its voters leads. One is
-    /// enough where the majority needs it, because another voter is silent.
+    /// Whether a Region refuses writes because of full disks: its leader reaches a majority, but
+    /// not a majority with free space. If another voter is silent, one full disk can be enough.
     pub fn refuses_writes_for_space(&self, region: RegionId) -> bool {
         let lacks_quorum = |leader: &PeerFsm| {
-            let mut out = self.silent_members(leader);
-            let answers = has_quorum_without(leader.region(), &out);
-            out.extend(self.full_stores());
-            answers && !has_quorum_without(leader.region(), &out)
+            let mut excluded = self.silent_members(leader);
+            let reaches_majority = has_quorum_without(leader.region(), &excluded);
+            excluded.extend(self.full_stores());
+            reaches_majority && !has_quorum_without(leader.region(), &excluded)
         };
         self.ctx.disks.is_any_full() && self.leader_of(region).is_some_and(lacks_quorum)
     }
@@ -37,8 +37,8 @@ impl Cluster {
 
     pub(super) fn check_resize_disk(&self, store: StoreId, mib: u64) -> Result<(), Refusal> {
         let space = self.disk(store).ok_or(Refusal::UnknownStore(store))?;
-        let fits = space.capacity_mib - space.available_mib <= mib;
-        if fits { Ok(()) } else { Err(FaultRefusal::DiskOverfull(store).into()) }
+        let holds_current_data = space.capacity_mib - space.available_mib <= mib;
+        if holds_current_data { Ok(()) } else { Err(FaultRefusal::DiskOverfull(store).into()) }
     }
 
     pub(super) fn fill_disk(&mut self, store: StoreId, percent: u64, cause: EventId) {
@@ -52,11 +52,12 @@ impl Cluster {
         self.notice_disk(store, cause);
     }
 
+    /// Lets a store notice at once that its disk has changed, unless it is stopped or stalled.
     fn notice_disk(&mut self, id: StoreId, cause: EventId) {
-        let is_paused = self.is_paused(id);
-        if let Some(store) =
-            self.stores.get_mut(&id).filter(|store| store.is_running() && !is_paused)
-        {
+        if self.is_paused(id) {
+            return;
+        }
+        if let Some(store) = self.stores.get_mut(&id).filter(|store| store.is_running()) {
             store.check_disk(Some(cause), &mut self.ctx);
         }
     }

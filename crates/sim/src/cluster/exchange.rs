@@ -1,4 +1,5 @@
-//! What passes between the stores and PD.
+//! The messages between the stores and PD. Each handler passes a store's request to PD, and
+//! schedules PD's response unless the link is cut. PD's own timer is driven from here too.
 
 use std::borrow::Cow;
 
@@ -13,23 +14,24 @@ use crate::tikv::raft_client::PD_PATIENCE_MS;
 use crate::world::event_queue::{ConnectionTimer, Incarnation, Scheduled};
 
 impl Cluster {
-    /// Whether a store in service would tell the store's peer of the region that it is no member
-    /// any more, if it asked those that it takes for members: a peer that missed its own removal
-    /// finds out in no other way.
+    /// Whether the peer of `region` on `store` could find out that it has been removed. A peer that
+    /// missed its own removal can only learn of it by asking the members that it still knows, so
+    /// one of them must run, be in service, and know of the removal.
     pub fn would_learn_of_removal(&self, region: RegionId, store: StoreId) -> bool {
         let Some(leftover) = self.stores.get(&store).and_then(|store| store.peer(region)) else {
             return false;
         };
         let others = leftover.region().peers.iter().filter(|peer| peer.id != leftover.id());
-        let serving = others.filter(|peer| {
+        let in_service = others.filter(|peer| {
             let record = self.pd.stores().get(&peer.store);
             record.is_some_and(|record| record.state != StoreState::Tombstone)
         });
-        let mut stores = serving.filter_map(|peer| self.stores.get(&peer.store));
+        let mut stores = in_service.filter_map(|peer| self.stores.get(&peer.store));
         let epoch = leftover.region().epoch;
         stores.any(|other| other.is_running() && other.knows_removed(region, store, epoch))
     }
 
+    /// Passes a store heartbeat to PD, and sends the response to the process `incarnation`.
     pub(super) fn store_heartbeat(&mut self, heartbeat: StoreHeartbeat, incarnation: Incarnation) {
         let response = self.pd.on_store_heartbeat(self.ctx.now, heartbeat, &mut self.ctx.events);
         if let Some(latency) = self.ctx.network.latency_from_pd(incarnation.store) {
@@ -39,7 +41,7 @@ impl Cluster {
         self.arm_pd();
     }
 
-    /// A Tombstone, or a store that PD has no record of, goes on and only logs PD's error.
+    /// Logs PD's error for the heartbeat of a Tombstone or an unknown store, which keeps running.
     /// TiKV: `worker/pd.rs:handle_store_heartbeat`.
     fn log_refused_heartbeat(&mut self, store: StoreId) {
         let state = self.pd.stores().get(&store).map(|record| record.state);
@@ -51,24 +53,28 @@ impl Cluster {
         }
     }
 
+    /// Passes a Region heartbeat to PD, which may respond with the next step of an operator.
     pub(super) fn region_heartbeat(&mut self, heartbeat: RegionHeartbeat) {
         let now = self.ctx.now;
-        let order = self.pd.on_region_heartbeat(now, heartbeat, &mut self.ctx.events);
-        self.dispatch_schedule(order);
+        let step = self.pd.on_region_heartbeat(now, heartbeat, &mut self.ctx.events);
+        self.dispatch_schedule(step);
         self.arm_pd();
     }
 
-    pub(super) fn ask_split(&mut self, asked: Box<AskSplit>, incarnation: Incarnation) {
-        let ids = self.pd.ask_split(self.ctx.now, &asked);
+    /// Asks PD for the IDs of a split, and sends the response to the leader's process.
+    pub(super) fn ask_split(&mut self, request: Box<AskSplit>, incarnation: Incarnation) {
+        let ids = self.pd.ask_split(self.ctx.now, &request);
         if let Some(latency) = self.ctx.network.latency_from_pd(incarnation.store) {
-            self.ctx.schedule(latency, Scheduled::SplitAnswer(asked, ids, incarnation));
+            self.ctx.schedule(latency, Scheduled::SplitAnswer(request, ids, incarnation));
         }
     }
 
+    /// Sends PD's list of stores and addresses to the process that asked for it.
     pub(super) fn ask_stores(&mut self, incarnation: Incarnation) {
-        let answers =
-            self.ctx.network.latency_from_pd(incarnation.store).filter(|_| self.pd.is_serving());
-        if let Some(latency) = answers {
+        if !self.pd.is_serving() {
+            return;
+        }
+        if let Some(latency) = self.ctx.network.latency_from_pd(incarnation.store) {
             let stores = self.pd.addresses().into();
             self.ctx.schedule(latency, Scheduled::StoreList(incarnation, stores));
         }
@@ -79,48 +85,55 @@ impl Cluster {
         self.arm_pd();
     }
 
-    /// Without a leader PD does not answer: TiKV's client asks again each second, ten times.
-    /// TiKV: `pd_client/src/util.rs:sync_request`.
+    /// Answers a store's request for the address of `timer.target`. While PD has no leader, TiKV's
+    /// client retries each second, ten times. TiKV: `pd_client/src/util.rs:sync_request`.
     pub(super) fn get_store(&mut self, timer: ConnectionTimer, asked_at: Millis) {
-        let waited = self.ctx.now.since(asked_at);
-        if !self.pd.is_serving() && waited < GET_STORE_TRIES * PD_RETRY_MS {
+        let waited_ms = self.ctx.now.since(asked_at);
+        if !self.pd.is_serving() && waited_ms < GET_STORE_TRIES * PD_RETRY_MS {
             return self.ctx.schedule(PD_RETRY_MS, Scheduled::GetStore { timer, asked_at });
         }
+
         let answer = self.pd.get_store(timer.target).map(Cow::into_owned);
-        let (wait, answer) = match self.ctx.network.latency_from_pd(timer.store) {
+        let (delay_ms, answer) = match self.ctx.network.latency_from_pd(timer.store) {
             Some(latency) => (latency, answer),
+            // PD's response is lost, so the store runs into its timeout.
             None => (PD_PATIENCE_MS, Err(GetStoreError::Unreachable)),
         };
-        self.ctx.schedule(wait, Scheduled::StoreAnswer(timer, Box::new(answer)));
+        self.ctx.schedule(delay_ms, Scheduled::StoreAnswer(timer, Box::new(answer)));
     }
 
-    /// Sends PD's orders to the leaders they are for.
-    pub(super) fn dispatch_schedule(&mut self, orders: impl IntoIterator<Item = Schedule>) {
-        for order in orders {
-            if let Some(latency) = self.ctx.network.latency_from_pd(order.target.store) {
-                self.ctx.schedule(latency, Scheduled::Schedule(Box::new(order)));
+    /// Sends the steps of PD's operators to the Region leaders that they are for.
+    pub(super) fn dispatch_schedule(&mut self, steps: impl IntoIterator<Item = Schedule>) {
+        for step in steps {
+            if let Some(latency) = self.ctx.network.latency_from_pd(step.target.store) {
+                self.ctx.schedule(latency, Scheduled::Schedule(Box::new(step)));
             }
         }
     }
 
-    /// Schedules the next call of PD.
+    /// Schedules PD's timer for its next piece of work, unless the timer fires by then anyway.
     pub(super) fn arm_pd(&mut self) {
         let Some(due) = self.pd.next_due() else { return };
         let due = due.max(self.ctx.now);
-        if self.pd_due.is_none_or(|armed| due < armed) {
+        if self.pd_due.is_none_or(|scheduled| due < scheduled) {
             self.pd_due = Some(due);
             self.ctx.queue.push(due, Scheduled::PdDue);
         }
     }
 
+    /// Lets PD do its periodic work, and reacts if PD has got a new leader in the process.
     pub(super) fn pd_is_due(&mut self) {
+        // The queue cannot cancel items, so a timer that an earlier one has replaced still fires.
         if self.pd_due != Some(self.ctx.now) {
             return;
         }
         self.pd_due = None;
-        let (was_serving, had_leader) = (self.pd.is_serving(), self.pd.has_leader());
-        let orders = self.pd.advance(self.ctx.now, &mut self.ctx.events);
-        self.dispatch_schedule(orders);
+
+        let was_serving = self.pd.is_serving();
+        let had_leader = self.pd.has_leader();
+        let steps = self.pd.advance(self.ctx.now, &mut self.ctx.events);
+        self.dispatch_schedule(steps);
+
         if !had_leader {
             self.start_waiting_stores();
         }

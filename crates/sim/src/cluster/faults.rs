@@ -1,4 +1,5 @@
-//! What people do to networks and machines, and what follows from it.
+//! Fault injection: checks and executes the commands that disturb the network or a store's machine.
+//! A *paused* or *stalled* process exists but does nothing, as after SIGSTOP.
 
 use super::Cluster;
 use crate::base::ids::{EventId, Millis, StoreId};
@@ -15,7 +16,7 @@ use crate::world::network::KEEPALIVE;
 const SLOW_DISK_MS: u64 = 500;
 
 impl Cluster {
-    /// Every fault in force, by kind; each prints as the command that brings it about.
+    /// Every active fault, by kind. Each prints as the command that causes it.
     pub fn faults(&self) -> Vec<Fault> {
         let mut faults = self.ctx.network.faults();
         faults.extend(self.ctx.machines.faults());
@@ -37,13 +38,14 @@ impl Cluster {
         if self.ctx.machines.disk_ms(store) < SLOW_DISK_MS { 1 } else { 100 }
     }
 
-    /// What the wall clock of a store was off by at a moment, in milliseconds. TiKV measures every
+    /// The offset of a store's wall clock at the time `at`, in milliseconds. TiKV measures every
     /// span (leases, missing leaders, down peers, cached addresses) on a monotonic clock, so only
     /// the times in its log show it. TiKV: `tikv_util/src/time.rs:Instant`.
     pub fn clock_off(&self, store: StoreId, at: Millis) -> i64 {
         self.ctx.machines.clock_off(store, at)
     }
 
+    /// Checks that all stores of the links exist, and that no node is on both sides.
     pub(super) fn check_links(&self, links: &Links) -> Result<(), Refusal> {
         for end in links.from.iter().chain(&links.to) {
             if let Node::Store(store) = end {
@@ -56,17 +58,19 @@ impl Cluster {
         }
     }
 
+    /// Checks a fault that affects `percent` of the Raft messages, which never go to or from PD.
     pub(super) fn check_message_faults(&self, links: &Links, percent: u64) -> Result<(), Refusal> {
         self.check_links(links)?;
         if 100 < percent {
             return Err(FaultRefusal::RateTooHigh { percent }.into());
         }
-        match links.from.iter().chain(&links.to).any(|end| *end == Node::Pd) {
-            true => Err(FaultRefusal::NoRaftWithPd.into()),
-            false => Ok(()),
+        if links.from.contains(&Node::Pd) || links.to.contains(&Node::Pd) {
+            return Err(FaultRefusal::NoRaftWithPd.into());
         }
+        Ok(())
     }
 
+    /// Checks whether a command for the stores' machines can be executed now.
     pub(super) fn check_machine(&self, command: &MachineCommand) -> Result<(), Refusal> {
         match command {
             MachineCommand::Restart(stores) => self.check_stop(stores),
@@ -86,8 +90,8 @@ impl Cluster {
             MachineCommand::SlowDisk { store, .. } | MachineCommand::SkewClock { store, .. } => {
                 self.known(*store).map(drop)
             }
-            MachineCommand::RemoveFailStores(asked) => {
-                self.known(asked.store)?.check_remove_fail_stores(asked)
+            MachineCommand::RemoveFailStores(request) => {
+                self.known(request.store)?.check_remove_fail_stores(request)
             }
             MachineCommand::RecreateRegion { store, region } => {
                 self.recreated_region(*store, *region).map(drop)
@@ -98,6 +102,7 @@ impl Cluster {
         }
     }
 
+    /// Checks that the stores run, and can be paused (if `pause`) or resumed (if not).
     fn check_pause(&self, stores: &[StoreId], pause: bool) -> Result<(), Refusal> {
         for store in stores {
             if !self.known(*store)?.is_running() {
@@ -112,17 +117,20 @@ impl Cluster {
         Ok(())
     }
 
-    fn check_applier(&self, store: StoreId, hold: bool) -> Result<(), Refusal> {
+    /// Checks that the store runs, and that applying can be paused (if `pause`) or resumed (if
+    /// not).
+    fn check_applier(&self, store: StoreId, pause: bool) -> Result<(), Refusal> {
         if !self.known(store)?.is_running() {
             return Err(Refusal::StoreNotRunning(store));
         }
-        match (hold, self.ctx.machines.is_applier_held(store)) {
+        match (pause, self.ctx.machines.is_applier_held(store)) {
             (true, true) => Err(FaultRefusal::ApplyPaused(store).into()),
             (false, false) => Err(FaultRefusal::ApplyNotPaused(store).into()),
             (true, false) | (false, true) => Ok(()),
         }
     }
 
+    /// Executes a machine command that has passed its check. `cause` is the command's event.
     pub(super) fn carry_out_machine(&mut self, command: &MachineCommand, cause: EventId) {
         match command {
             MachineCommand::Restart(stores) => self.restart_stores(stores, cause),
@@ -147,7 +155,7 @@ impl Cluster {
             MachineCommand::SkewClock { store, by_ms } => {
                 self.ctx.machines.set_clock(*store, *by_ms, self.ctx.now);
             }
-            MachineCommand::RemoveFailStores(asked) => self.remove_fail_stores(asked, cause),
+            MachineCommand::RemoveFailStores(request) => self.remove_fail_stores(request, cause),
             MachineCommand::RecreateRegion { store, region } => {
                 self.recreate_region(*store, *region, cause);
             }
@@ -157,6 +165,7 @@ impl Cluster {
         }
     }
 
+    /// Ends all faults of the network and the machines. Stopped stores stay stopped.
     pub(super) fn heal_all(&mut self, cause: EventId) {
         self.ctx.network.heal(None);
         self.ctx.machines.restore(self.ctx.now);
@@ -172,27 +181,29 @@ impl Cluster {
         }
     }
 
-    /// Cuts links. One direction suffices to end the connections of both: no acknowledgement.
+    /// Cuts links. Even a one-way cut ends the connections in both directions, because it drops
+    /// their acknowledgements.
     pub(super) fn cut(&mut self, links: &Links) {
         self.ctx.network.cut(links);
         let both_ways = Links { both_ways: true, ..links.clone() };
-        for way in both_ways.ways() {
-            if let (Node::Store(store), Node::Store(target)) = way {
+        for link in both_ways.ways() {
+            if let (Node::Store(store), Node::Store(target)) = link {
                 self.watch_connection(store, target);
             }
         }
     }
 
-    /// The connections between two stores will be looked at when their keepalive is due.
+    /// Schedules a keepalive check of each connection from `store` to `target`, which ends the
+    /// connection if the target is still unreachable by then.
     fn watch_connection(&mut self, store: StoreId, target: StoreId) {
-        let timers = self.stores.get(&store).map(|s| s.client().established(target));
+        let timers = self.stores.get(&store).map(|sender| sender.client().established(target));
         for timer in timers.unwrap_or_default() {
             self.ctx.schedule(KEEPALIVE, Scheduled::KeepaliveExpired(timer));
         }
     }
 
-    /// The process stalls. Its kernel still takes what arrives; its peers' keepalives do not get
-    /// their answers.
+    /// Stalls a store's process. Its kernel still accepts messages, but the keepalive pings of
+    /// other stores get no answer.
     fn pause_store(&mut self, id: StoreId, cause: EventId) {
         if self.is_paused(id) {
             return;
@@ -201,18 +212,21 @@ impl Cluster {
         self.ctx.machines.stall(id, self.ctx.now);
         let others: Vec<StoreId> =
             self.stores.keys().copied().filter(|other| *other != id).collect();
-        others.into_iter().for_each(|other| self.watch_connection(other, id));
+        for other in others {
+            self.watch_connection(other, id);
+        }
     }
 
-    /// The process goes on: all that waited happens now, in order. What it was connected to has
-    /// hung up if that took too long.
+    /// Resumes a stalled process. The items that waited for it are dispatched now, in order.
     fn resume_store(&mut self, id: StoreId, cause: EventId) {
-        let Some((since, held)) = self.ctx.machines.wake(id) else { return };
+        let Some((stalled_since, held_items)) = self.ctx.machines.wake(id) else { return };
         self.ctx.emit(EventKind::StoreResumed(id), [cause]);
-        for item in held {
+        for item in held_items {
             self.ctx.schedule(0, item);
         }
-        if self.ctx.now.since(since) < KEEPALIVE {
+
+        // After a stall longer than the keepalive, the other stores have closed their connections.
+        if self.ctx.now.since(stalled_since) < KEEPALIVE {
             return;
         }
         let targets: Vec<StoreId> = self.stores.keys().copied().collect();
@@ -224,6 +238,7 @@ impl Cluster {
         }
     }
 
+    /// Lets a store apply entries again, beginning with those that were committed meanwhile.
     fn resume_apply(&mut self, id: StoreId) {
         self.ctx.machines.hold_applier(id, false);
         let Some(store) = self.stores.get_mut(&id).filter(|store| store.is_running()) else {
@@ -235,7 +250,7 @@ impl Cluster {
         }
     }
 
-    /// A process ends: it stalls no more, and whatever held its applier is gone.
+    /// Clears the faults that end with a store's process: a stall, and paused applying.
     pub(super) fn end_process_faults(&mut self, id: StoreId) {
         self.ctx.machines.wake(id);
         self.ctx.machines.hold_applier(id, false);

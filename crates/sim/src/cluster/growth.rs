@@ -2,6 +2,7 @@
 //!
 //! A command such as `config set max-replicas` adds nothing at once: PD adds the peers later. Files
 //! and commands are therefore judged by the size at which all splits are done and all rules met.
+//! [`ReplicaDemand`] predicts that size.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -21,7 +22,9 @@ use crate::proto::setup::Setup;
 /// Numbers of peers by start key, for all Regions and for all splits that were asked for. PD's
 /// Region cache cannot serve here: it lags behind, and a recovery empties it.
 #[derive(Debug, Default)]
-pub(super) struct RegionSizes(BTreeMap<Key, u64>);
+pub(super) struct RegionSizes {
+    peers_by_start: BTreeMap<Key, u64>,
+}
 
 impl RegionSizes {
     pub(super) fn of(setup: &Setup) -> RegionSizes {
@@ -31,27 +34,39 @@ impl RegionSizes {
     }
 
     fn set(&mut self, region: &Region) {
-        self.0.insert(region.start.clone(), region.peers.len() as u64);
+        self.peers_by_start.insert(region.start.clone(), region.peers.len() as u64);
     }
 
+    /// The number of peers of the Region that contains `key`.
     fn peers_at(&self, key: &Key) -> u64 {
-        self.0.range(..=key).next_back().map_or(0, |(_, peers)| *peers)
+        self.peers_by_start.range(..=key).next_back().map_or(0, |(_, peers)| *peers)
+    }
+
+    fn has_region_starting_at(&self, key: &Key) -> bool {
+        self.peers_by_start.contains_key(key)
+    }
+
+    /// The start key and the number of peers of each Region.
+    fn iter(&self) -> impl Iterator<Item = (&Key, u64)> {
+        self.peers_by_start.iter().map(|(start, peers)| (start, *peers))
     }
 
     pub(super) fn extend(&mut self, planned: RegionSizes) {
-        self.0.extend(planned.0);
+        self.peers_by_start.extend(planned.peers_by_start);
     }
 
+    /// Updates the sizes after a change of members, a split or a merge.
     pub(super) fn on_event(&mut self, kind: &EventKind) {
         if let EventKind::MembershipChanged { region, .. } = kind {
             self.set(region);
         } else if let EventKind::RegionSplit { region, new, .. } = kind {
             new.iter().chain([region]).for_each(|part| self.set(part));
         } else if let EventKind::RegionsMerged { region, .. } = kind {
-            let later = self.0.range(&region.start..).map(|(key, _)| key);
+            // The merged Region replaces all entries within its range.
+            let later = self.peers_by_start.range(&region.start..).map(|(key, _)| key);
             let inside: Vec<Key> = later.take_while(|key| region.contains(key)).cloned().collect();
             for key in inside {
-                self.0.remove(&key);
+                self.peers_by_start.remove(&key);
             }
             self.set(region);
         }
@@ -66,6 +81,7 @@ struct Demand {
     max_replicas: u64,
     /// Replicas by placement policy, in place of `max_replicas`.
     policies: BTreeMap<TableId, u64>,
+    /// TiFlash replicas by table.
     tiflash: BTreeMap<TableId, u64>,
     /// Custom rules, counted as if they overrode no other.
     custom: Vec<Arc<Rule>>,
@@ -85,19 +101,20 @@ impl Demand {
         self.tikv_stores + self.tiflash_stores
     }
 
-    /// The replicas that PD gives a Region of this table that begins at `start`.
+    /// The number of replicas that PD will give a Region of `table` that begins at `start`.
     fn replicas(&self, table: Option<TableId>, start: &Key) -> u64 {
         let count = |counts: &BTreeMap<TableId, u64>| counts.get(&table?).copied();
         let tikv = count(&self.policies).unwrap_or(self.max_replicas).min(self.tikv_stores);
-        let wanted = tikv + count(&self.tiflash).unwrap_or(0).min(self.tiflash_stores);
+        let tiflash = count(&self.tiflash).unwrap_or(0).min(self.tiflash_stores);
         let covers =
             |rule: &&Arc<Rule>| rule.start <= *start && (rule.end.is_empty() || *start < rule.end);
         let custom: u64 = self.custom.iter().filter(covers).map(|rule| rule.count).sum();
-        let wanted = (wanted + custom).min(self.stores());
-        // Such rules never count as met, so peers are added while there are stores.
-        if (MOST_FITTED as u64) < wanted { self.stores() } else { wanted }
+        let wanted = (tikv + tiflash + custom).min(self.stores());
+        // Rules for more peers than PD fits never count as met, so it adds one on every store.
+        if wanted > MOST_FITTED as u64 { self.stores() } else { wanted }
     }
 
+    /// The cluster's totals once PD has split the Regions in `sizes` and added all replicas.
     fn totals(&self, sizes: &RegionSizes) -> RegionTotals {
         // PD splits Regions where a rule begins and ends.
         let end = |table: &TableId| Key::table_prefix(TableId(table.0 + 1));
@@ -105,15 +122,15 @@ impl Demand {
         let tiflash = self.tiflash.iter().filter(|(_, count)| 0 < **count);
         let tiflash = tiflash.flat_map(|(id, _)| [Key::record_prefix(*id), end(id)]);
         let custom = self.custom.iter().flat_map(|rule| [rule.start.clone(), rule.end.clone()]);
-        let edges: BTreeSet<Key> = policies.chain(tiflash).chain(custom).collect();
-        let new = edges.iter().filter(|edge| !sizes.0.contains_key(edge));
-        let new = new.map(|edge| (edge, sizes.peers_at(edge)));
+        let boundaries: BTreeSet<Key> = policies.chain(tiflash).chain(custom).collect();
+        let new_starts = boundaries.iter().filter(|key| !sizes.has_region_starting_at(key));
+        let split_off = new_starts.map(|start| (start, sizes.peers_at(start)));
 
-        let known = sizes.0.iter().map(|(start, peers)| (start, *peers));
-        let unchanged = known.chain(new).filter(|(start, _)| !self.planned.0.contains_key(start));
-        let planned = self.planned.0.iter().map(|(start, peers)| (start, *peers));
-        RegionTotals::of(unchanged.chain(planned).map(|(start, peers)| {
-            let table = if edges.is_empty() { None } else { start.table() };
+        // The Regions that the command plans replace those with the same start.
+        let regions = sizes.iter().chain(split_off);
+        let unchanged = regions.filter(|(start, _)| !self.planned.has_region_starting_at(start));
+        RegionTotals::of(unchanged.chain(self.planned.iter()).map(|(start, peers)| {
+            let table = if boundaries.is_empty() { None } else { start.table() };
             peers.max(self.replicas(table, start))
         }))
     }
@@ -129,6 +146,7 @@ impl Setup {
         Limit::Tables.check(self.tables.len() as u64)?;
         let writes: u64 = self.regions.iter().flat_map(|region| region.ahead.values()).sum();
         Limit::History.check((writes * ENTRY_BYTES).div_ceil(1 << 20))?;
+
         let tiflash = self.tables.iter().map(|table| (table.id, table.tiflash_replicas)).collect();
         let mut demand = Demand { max_replicas: self.max_replicas, tiflash, ..Demand::default() };
         self.stores.iter().for_each(|store| demand.add_store(store.meta.engine));
@@ -141,11 +159,14 @@ impl Cluster {
     /// creates or widens.
     pub(super) fn check_growth(&self, command: &Command) -> Result<RegionSizes, Limit> {
         let Some(demand) = self.demand_after(command)? else { return Ok(RegionSizes::default()) };
-        if (self.stores.len() as u64) < demand.stores() {
+        if demand.stores() > self.stores.len() as u64 {
             Limit::Stores.check(demand.stores())?;
         }
         let totals = demand.totals(&self.sizes);
-        totals.check().or_else(|_| totals.check_growth(self.demand().totals(&self.sizes)))?;
+        if totals.check().is_err() {
+            // A cluster may be above a limit for a while. Refuse only what makes that worse.
+            totals.check_growth(self.demand().totals(&self.sizes))?;
+        }
         Ok(demand.planned)
     }
 
@@ -153,9 +174,11 @@ impl Cluster {
         self.demand_of(self.pd.rules())
     }
 
+    /// The replicas that `rules` ask for, with the cluster's current stores.
     fn demand_of(&self, rules: &[Arc<Rule>]) -> Demand {
         let mut demand = Demand::default();
         self.stores.values().for_each(|store| demand.add_store(store.meta().engine));
+
         for rule in rules {
             if rule.is_default() {
                 demand.max_replicas = rule.count;
@@ -169,6 +192,8 @@ impl Cluster {
             };
             *counts.entry(table).or_default() += rule.count;
         }
+
+        // A change of TiFlash replicas that is held back will be executed later.
         for (table, held) in self.tidb.held() {
             let count = demand.tiflash.entry(table).or_default();
             *count = held.max(*count);
@@ -176,7 +201,7 @@ impl Cluster {
         demand
     }
 
-    /// `None` for a command that cannot make the cluster larger.
+    /// The demand for replicas after `command`; `None` if the command cannot grow the cluster.
     #[expect(clippy::wildcard_enum_match_arm, reason = "few commands of many add anything")]
     fn demand_after(&self, command: &Command) -> Result<Option<Demand>, Limit> {
         let mut demand = self.demand();
@@ -191,7 +216,9 @@ impl Cluster {
                 empty.for_each(|store| demand.add_store(store.meta().engine));
             }
             Command::SetTiflashReplica { table, count } => {
-                demand.tiflash.extend(self.table(table).map(|table| (table, *count)));
+                if let Ok(table) = self.table(table) {
+                    demand.tiflash.insert(table, *count);
+                }
             }
             Command::Table(command) => self.plan_statement(command, &mut demand)?,
             Command::Pd(PdCommand::SetMaxReplicas(count)) => demand.max_replicas = *count,
@@ -199,22 +226,29 @@ impl Cluster {
                 demand = self.demand_of(&self.pd.rules_after(change))
             }
             Command::Pd(PdCommand::SplitRegion { region, keys, .. }) => {
-                let halved = self.pd.region(*region).filter(|_| keys.is_empty());
-                let middle = halved.and_then(|at| Key::middle(&at.region.start, &at.region.end));
+                // Without keys, the Region is split in the middle.
+                let middle = match self.pd.region(*region) {
+                    Some(info) if keys.is_empty() => {
+                        Key::middle(&info.region.start, &info.region.end)
+                    }
+                    Some(_) | None => None,
+                };
                 demand.planned = self.split_at(keys.iter().cloned().chain(middle));
             }
             Command::Pd(PdCommand::AddOperator(
                 AddOperator::AddPeer { region, .. } | AddOperator::AddLearner { region, .. },
             )) => {
-                let region = self.pd.region(*region).map(|info| &info.region);
-                let wider = region.map(|at| (at.start.clone(), at.peers.len() as u64 + 1));
-                demand.planned.0.extend(wider);
+                if let Some(info) = self.pd.region(*region) {
+                    let peers = info.region.peers.len() as u64 + 1;
+                    demand.planned.peers_by_start.insert(info.region.start.clone(), peers);
+                }
             }
             _ => return Ok(None),
         }
         Ok(Some(demand))
     }
 
+    /// Adds the Regions and replicas to `demand` that an SQL statement leads to.
     fn plan_statement(&self, command: &TableCommand, demand: &mut Demand) -> Result<(), Limit> {
         match command {
             TableCommand::Create { table, .. } if self.tidb.table(table).is_none() => {
@@ -249,11 +283,14 @@ impl Cluster {
         Ok(())
     }
 
+    /// The Regions that splits at `keys` create. Each has as many peers as its parent.
     fn split_at(&self, keys: impl IntoIterator<Item = Key>) -> RegionSizes {
-        RegionSizes(keys.into_iter().map(|key| (key.clone(), self.sizes.peers_at(&key))).collect())
+        let sizes = keys.into_iter().map(|key| (key.clone(), self.sizes.peers_at(&key)));
+        RegionSizes { peers_by_start: sizes.collect() }
     }
 }
 
+/// The number of replicas that a placement policy asks for.
 fn replicas_of(policy: &PlacementPolicy) -> Result<u64, Limit> {
     let rules = policy.rules(TableId(0), None).unwrap_or_default();
     rules.iter().map(|rule| Limit::RuleCount.check(rule.count).map(|()| rule.count)).sum()

@@ -1,4 +1,5 @@
-//! Measures the part of a cluster that grows with time: events, Raft logs and undelivered messages.
+//! Measures the *history*, the part of a cluster's memory that grows with time: events, Raft logs
+//! and undelivered messages. An *item* is an entry of the event queue.
 
 use super::Cluster;
 use crate::base::limits::{ENTRY_BYTES, MAX_HISTORY_BYTES, MESSAGE_BYTES};
@@ -9,10 +10,11 @@ use crate::world::network::{Body, Envelope};
 /// The least number of dispatched items between two measurements.
 const MEASURE_EVERY: usize = 16_384;
 
-/// Measurements follow the number of dispatched items, so that they do not depend on the slices in
-/// which time passes.
+/// Decides when the history is measured. It counts dispatched items, so that the result does not
+/// depend on the steps in which the caller advances time.
 #[derive(Debug, Default)]
 pub(super) struct HistoryMeter {
+    /// The number of items until the next measurement.
     due_in: usize,
     is_full: bool,
 }
@@ -33,19 +35,23 @@ impl Cluster {
     /// Counts a dispatched item, and measures the history if that is due.
     pub(super) fn meter_history(&mut self) {
         if self.history.due_in == 0 {
-            self.history.is_full |= MAX_HISTORY_BYTES < self.history_bytes();
-            // Each peer has timers in the queue, so the cost for each item stays constant.
+            self.history.is_full |= self.history_bytes() > MAX_HISTORY_BYTES;
+            // Measuring visits every peer, and each peer has timers in the queue. Waiting for as
+            // many items as the queue holds keeps the cost per item constant.
             self.history.due_in = MEASURE_EVERY.max(self.ctx.queue.items().count());
         }
         self.history.due_in -= 1;
     }
 }
 
+/// The estimated size of the messages in a queued item.
 #[expect(clippy::wildcard_enum_match_arm, reason = "the others are timers, or are few")]
 fn message_bytes(item: &Scheduled) -> u64 {
     match item {
         Scheduled::Raft(envelope) => envelope_bytes(envelope),
-        Scheduled::Written(_, envelopes) => envelopes.iter().map(|one| envelope_bytes(one)).sum(),
+        Scheduled::Written(_, envelopes) => {
+            envelopes.iter().map(|envelope| envelope_bytes(envelope)).sum()
+        }
         Scheduled::RegionHeartbeat(_)
         | Scheduled::StoreHeartbeat(..)
         | Scheduled::StoreResponse(..)

@@ -1,5 +1,6 @@
-//! The hosts of TiUP's topology as a shell sees them: each node is a systemd unit, and each store
-//! has a disk of its own that is mounted on its data directory.
+//! Shell commands on the hosts of TiUP's topology. Each node is a systemd unit, and each store has
+//! its own disk, mounted on its data directory. To *resolve* a shell command is to translate it
+//! into the simulation's command for the stores that it affects.
 
 use super::Cluster;
 use crate::base::ids::StoreId;
@@ -32,7 +33,8 @@ impl Service<'_> {
     /// TiUP names a unit after the component and its main port.
     /// TiUP: `spec/instance.go:ServiceName`.
     fn unit(&self) -> String {
-        format!("{}-{}", self.role.name(), host_and_port(&self.id).1)
+        let (_host, port) = host_and_port(&self.id);
+        format!("{}-{port}", self.role.name())
     }
 }
 
@@ -45,13 +47,15 @@ impl<'a> Host<'a> {
 
     /// Whether a systemd unit is active; `None` if the host has no such unit.
     pub fn is_active(&self, unit: &str) -> Option<bool> {
-        self.services.iter().find(|service| service.unit() == unit).map(|it| it.is_running)
+        let service = self.services.iter().find(|service| service.unit() == unit)?;
+        Some(service.is_running)
     }
 }
 
 /// The host of an address, or of a name without a port.
 fn host_of(address: &str) -> &str {
-    host_and_port(address).0
+    let (host, _port) = host_and_port(address);
+    host
 }
 
 impl Cluster {
@@ -60,6 +64,7 @@ impl Cluster {
     /// # Errors
     /// A host is unknown, or SSH does not reach it.
     pub fn hosts(&self, selected: &Hosts) -> Result<Vec<Host<'_>>, Refusal> {
+        // Group all nodes by host.
         let mut hosts: Vec<Host<'_>> = Vec::new();
         for service in self.services() {
             let name = host_of(&service.id).to_owned();
@@ -68,12 +73,15 @@ impl Cluster {
                 None => hosts.push(Host { name, services: vec![service] }),
             }
         }
+
+        // Keep the selected hosts.
         let nodes = match selected {
             Hosts::Unnamed => return Ok(hosts),
             Hosts::Ssh(name) => &Nodes::At(vec![name.clone()]),
             Hosts::Exec(nodes) => nodes,
         };
-        for name in nodes.filters().0 {
+        let (names, _roles) = nodes.filters();
+        for name in names {
             if hosts.iter().all(|host| host.name != host_of(name)) {
                 return Err(HostFault::Unknown(name.clone()).into());
             }
@@ -82,35 +90,48 @@ impl Cluster {
             let mut roles = host.services.iter().map(|service| service.role);
             roles.any(|role| nodes.includes(role, |name| host_of(name) == host.name))
         });
+
+        // `ssh` and TiUP report an unreachable host with different errors.
         for host in &hosts {
-            let reached = self.reach(&Vec::from_iter(host.disks().map(|(_, store)| store.id())));
-            if reached.is_err() && matches!(selected, Hosts::Ssh(_)) {
-                return Err(HostFault::Unreachable(host.name.clone()).into());
+            let stores: Vec<StoreId> = host.disks().map(|(_, store)| store.id()).collect();
+            if let Err(tiup_error) = self.reach(&stores) {
+                if matches!(selected, Hosts::Ssh(_)) {
+                    return Err(HostFault::Unreachable(host.name.clone()).into());
+                }
+                return Err(tiup_error);
             }
-            reached?;
         }
         Ok(hosts)
     }
 
     /// Every node of the topology: the stores, then PD's members and TiDB.
     fn services(&self) -> Vec<Service<'_>> {
-        let mut all = Vec::new();
+        let mut services = Vec::new();
         for node in self.tiup_nodes(&Nodes::All) {
-            let (id, store) = (node_id(node.engine, &node.address), &self.stores[&node.id]);
-            let (role, is_running) = (Role::of(node.engine), store.has_process());
-            all.push(Service { id, role, is_running, store: Some(store) });
+            let store = &self.stores[&node.id];
+            services.push(Service {
+                id: node_id(node.engine, &node.address),
+                role: Role::of(node.engine),
+                is_running: store.has_process(),
+                store: Some(store),
+            });
         }
         for member in self.pd.members().deployed() {
             let is_running = self.pd.members().is_running(member);
-            all.push(Service { id: member.address(), role: Role::Pd, is_running, store: None });
+            services.push(Service {
+                id: member.address(),
+                role: Role::Pd,
+                is_running,
+                store: None,
+            });
         }
-        all.push(Service {
+        services.push(Service {
             id: TIDB_ID.to_owned(),
             role: Role::Tidb,
             is_running: true,
             store: None,
         });
-        all
+        services
     }
 
     fn services_on(&self, hosts: &Hosts) -> Result<Vec<Service<'_>>, Refusal> {
@@ -130,7 +151,8 @@ impl Cluster {
         if services.iter().any(is_named) {
             services.retain(is_named);
         }
-        let mut stores: Vec<&Store> = services.iter().filter_map(|it| it.store).collect();
+
+        let mut stores: Vec<&Store> = services.iter().filter_map(|service| service.store).collect();
         if 1 < stores.len() {
             stores.retain(|store| !store.has_process() && !store.finds_no_data());
         }
@@ -140,7 +162,7 @@ impl Cluster {
         }
     }
 
-    /// A shell command as the command for the stores that it names.
+    /// Translates a shell command into the command for the stores that it affects.
     pub(super) fn resolve_on_hosts(
         &self,
         hosts: &Hosts,
@@ -151,43 +173,48 @@ impl Cluster {
             HostAction::Systemctl(verb, unit) => self.resolve_service(hosts, *verb, unit),
             HostAction::TikvCtl(path, command) => {
                 let mut command = MachineCommand::clone(command);
-                let found = self.store_in_directory(hosts, path)?;
-                if let MachineCommand::RemoveFailStores(asked) = &mut command {
-                    asked.store = found;
+                let target = self.store_in_directory(hosts, path)?;
+                if let MachineCommand::RemoveFailStores(request) = &mut command {
+                    request.store = target;
                 } else if let MachineCommand::RecreateRegion { store, .. }
                 | MachineCommand::Tombstone { store, .. } = &mut command
                 {
-                    *store = found;
+                    *store = target;
                 }
                 Ok(Command::Machine(command))
             }
         }
     }
 
+    /// Translates `mount` into the command that mounts the matching disks. `names` are its
+    /// arguments, a device or a directory or both; without any, all disks match.
     fn resolve_mount(&self, hosts: &Hosts, names: &[String]) -> Result<Command, Refusal> {
-        let mut found = Vec::new();
+        let mut disks = Vec::new();
         for host in self.hosts(hosts)? {
             for (disk, store) in host.disks() {
-                let (device, directory) = (format!("/dev/{disk}"), data_dir(store.id()));
+                let device = format!("/dev/{disk}");
+                let directory = data_dir(store.id());
                 if names.iter().all(|name| *name == device || *name == directory) {
-                    found.push((host.name.clone(), device, store));
+                    disks.push((host.name.clone(), device, store));
                 }
             }
         }
-        check_one_host(hosts, found.iter().map(|(host, ..)| host.as_str()).collect())?;
-        match found.as_slice() {
+
+        check_one_host(hosts, disks.iter().map(|(host, ..)| host.as_str()).collect())?;
+        match disks.as_slice() {
             [] if !names.is_empty() => Err(HostFault::NotInFstab(names.join(" ")).into()),
-            // `mount -a` passes over what is mounted.
+            // Mounting a mounted disk by name is an error, but `mount -a` skips it.
             [(_, device, store)] if !names.is_empty() && !store.is_unmounted() => {
                 Err(HostFault::Mounted(device.clone(), data_dir(store.id())).into())
             }
             _ => {
-                let stores = found.iter().map(|(_, _, store)| store.id()).collect();
+                let stores = disks.iter().map(|(_, _, store)| store.id()).collect();
                 Ok(Command::Machine(MachineCommand::MountDisks(stores)))
             }
         }
     }
 
+    /// Translates `systemctl VERB UNIT` into the command that starts, stops or restarts the node.
     fn resolve_service(
         &self,
         hosts: &Hosts,
@@ -199,6 +226,7 @@ impl Cluster {
         if services.is_empty() {
             return Err(HostFault::NoUnit(unit.to_owned()).into());
         }
+
         // systemd starts only what is stopped, and stops only what runs.
         let is_changed = |service: &Service<'_>| match verb {
             ServiceVerb::Start => !service.is_running,
@@ -209,7 +237,9 @@ impl Cluster {
             services.retain(is_changed);
         }
         check_one_host(hosts, services.iter().map(|service| host_of(&service.id)).collect())?;
-        let ids = Vec::from_iter(services.iter().filter_map(|it| it.store).map(Store::id));
+
+        let ids =
+            Vec::from_iter(services.iter().filter_map(|service| service.store).map(Store::id));
         // For PD and TiDB, TiUP does no more than to run the same `systemctl`.
         if ids.is_empty() {
             let action = match verb {
@@ -217,7 +247,9 @@ impl Cluster {
                 ServiceVerb::Stop => TiupAction::Stop,
                 ServiceVerb::Restart => TiupAction::Restart,
             };
-            return Ok(action.on(Nodes::At(services.into_iter().map(|it| it.id).collect())));
+            return Ok(
+                action.on(Nodes::At(services.into_iter().map(|service| service.id).collect()))
+            );
         }
         let is_running = services.iter().any(|service| service.is_running);
         Ok(match verb {
@@ -227,6 +259,7 @@ impl Cluster {
         })
     }
 
+    /// Checks that a store's disk can be unmounted: it is still its own, and no process uses it.
     pub(super) fn check_unmount(&self, id: StoreId) -> Result<(), Refusal> {
         let store = self.known(id)?;
         if let Some(by) = store.replaced_by() {
@@ -240,11 +273,11 @@ impl Cluster {
     }
 }
 
-/// A command without a host must fit only one.
-fn check_one_host(hosts: &Hosts, mut fitting: Vec<&str>) -> Result<(), Refusal> {
-    fitting.dedup();
-    if *hosts == Hosts::Unnamed && 1 < fitting.len() {
-        return Err(HostFault::Ambiguous(fitting.into_iter().map(str::to_owned).collect()).into());
+/// Refuses a command that was typed without a host, if it matches several hosts.
+fn check_one_host(hosts: &Hosts, mut matching: Vec<&str>) -> Result<(), Refusal> {
+    matching.dedup();
+    if *hosts == Hosts::Unnamed && 1 < matching.len() {
+        return Err(HostFault::Ambiguous(matching.into_iter().map(str::to_owned).collect()).into());
     }
     Ok(())
 }

@@ -1,4 +1,5 @@
-//! The Regions that nobody leads, as the stores themselves have them.
+//! Finds the Regions without a leader. It looks at the stores themselves, because PD's Region cache
+//! may be outdated or empty.
 
 use std::sync::Arc;
 
@@ -12,28 +13,32 @@ use crate::tidb::clients::newest_regions;
 use crate::tikv::raftstore::PeerFsm;
 
 impl Cluster {
-    /// The Regions that nobody leads, also those that PD has forgotten.
+    /// The Regions without a leader, including those that PD has forgotten.
     pub fn leaderless(&self) -> impl Iterator<Item = Arc<Region>> {
         self.known_leaderless().chain(std::iter::once_with(|| self.forgotten_regions()).flatten())
     }
 
-    /// Regions with keys that neither PD nor a running store knows: as the newest disk has them,
-    /// or as they were at the start if all their disks are lost.
+    /// The Regions whose keys neither PD nor a running store knows. Each is taken from the disk
+    /// with the newest version, or from the setup if all its disks are lost.
     fn forgotten_regions(&self) -> Vec<Arc<Region>> {
         let known = self.pd.regions().map(|info| &info.region).chain(self.held_regions());
         let mut gaps = holes(known.map(|region| (region.start.clone(), region.end.clone())));
         if gaps.is_empty() {
             return Vec::new();
         }
+
+        // Fill the gaps with the newest Regions first.
         let mut regions = newest_regions(&self.stores);
         regions.order_by_key(|region| std::cmp::Reverse(region.epoch.version));
-        regions.extend(self.origin.setup.regions.iter().map(|at| Arc::new(at.region.clone())));
+        regions.extend(
+            self.origin.setup.regions.iter().map(|initial| Arc::new(initial.region.clone())),
+        );
         regions.retain(|region| fill_gaps(&mut gaps, region));
         regions
     }
 
-    /// The Regions that nobody leads, by ascending ID. Where every store of a Region has stopped,
-    /// only PD still knows it, until another Region is led in its place.
+    /// The leaderless Regions that PD or a running store knows, by ascending ID. If all stores of a
+    /// Region have stopped, it counts until another Region has a leader for its keys.
     fn known_leaderless(&self) -> impl Iterator<Item = Arc<Region>> {
         let cached = self.pd.regions().map(RegionInfo::id);
         let ids = SortedSet::from_iter(self.region_ids().chain(cached));
@@ -41,7 +46,7 @@ impl Cluster {
         leaderless.filter_map(|id| self.any_region(id)).filter(|region| !self.is_replaced(region))
     }
 
-    /// What the peers on running stores take for their region.
+    /// The Region of each initialized peer on a running store.
     fn held_regions(&self) -> impl Iterator<Item = &Arc<Region>> {
         let peers = self.stores.values().flat_map(|store| store.peers());
         peers.filter(|peer| peer.is_initialized()).map(PeerFsm::region)
@@ -53,12 +58,12 @@ impl Cluster {
         self.newest_region(id).or_else(cached).cloned()
     }
 
-    /// Whether no store has the region any more, and another one is led in its place.
+    /// Whether no running store has the Region any more, and another Region leads its keys.
     fn is_replaced(&self, old: &Region) -> bool {
         !self.has_peer(old.id) && self.has_leader_in(old)
     }
 
-    /// Whether some region is led that has keys of this one.
+    /// Whether any Region that overlaps `region` has a leader.
     pub fn has_leader_in(&self, region: &Region) -> bool {
         let mut peers = self.stores.values().flat_map(|store| store.peers());
         peers.any(|peer| peer.is_leader() && peer.region().overlaps(region))
@@ -69,17 +74,27 @@ impl Cluster {
     }
 }
 
-/// Takes a Region's keys out of sorted gaps. Returns whether it had any of them.
+/// Removes a Region's keys from `gaps`, a sorted list of key ranges. Returns whether the Region
+/// covered any of them.
 fn fill_gaps(gaps: &mut Vec<(Key, Key)>, region: &Region) -> bool {
+    // An empty end is unbounded.
     let is_before = |key: &Key, end: &Key| end.is_empty() || key < end;
     let first = gaps.partition_point(|(_, end)| !is_before(&region.start, end));
-    let past = gaps.partition_point(|(start, _)| is_before(start, &region.end));
-    if past <= first {
+    let past_last = gaps.partition_point(|(start, _)| is_before(start, &region.end));
+    if first >= past_last {
         return false;
     }
-    let (start, end) = (gaps[first].0.clone(), gaps[past - 1].1.clone());
-    let left = (start < region.start).then(|| (start, region.start.clone()));
-    let has_right = !region.end.is_empty() && is_before(&region.end, &end);
-    gaps.splice(first..past, left.into_iter().chain(has_right.then(|| (region.end.clone(), end))));
+
+    // Of the overlapping gaps, only the parts before and after the Region remain.
+    let (start, _) = &gaps[first];
+    let (_, end) = &gaps[past_last - 1];
+    let mut remaining = Vec::new();
+    if *start < region.start {
+        remaining.push((start.clone(), region.start.clone()));
+    }
+    if !region.end.is_empty() && is_before(&region.end, end) {
+        remaining.push((region.end.clone(), end.clone()));
+    }
+    gaps.splice(first..past_last, remaining);
     true
 }

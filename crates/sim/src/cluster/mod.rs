@@ -1,5 +1,12 @@
-//! The whole machine. It changes in two functions only, [`Cluster::apply`] and
-//! [`Cluster::advance`]; both are deterministic, and both end by checking every invariant.
+//! The simulated cluster: stores, PD, TiDB and clients, driven by one event queue.
+//!
+//! A [`Cluster`] changes in two functions only: [`Cluster::apply`] executes a command, and
+//! [`Cluster::advance`] lets time pass. Both are deterministic, and end by checking the invariants.
+//! Start reading there, then at `dispatch` and in `commands.rs`. The other files add one topic each
+//! to `Cluster`.
+//!
+//! An *item* is an entry of the event queue, such as a message or a timer. An *event* is a record
+//! of something that happened. The *fingerprint* is a hash that tells whether two runs are equal.
 
 mod commands;
 mod count_rows;
@@ -58,12 +65,13 @@ use crate::world::network::{Body, Envelope};
 
 /// How long TiKV's PD client waits before it tries again. TiKV: `REQUEST_RECONNECT_INTERVAL`.
 const PD_RETRY_MS: u64 = 1_000;
-/// How often it asks for a store's address. TiKV: `LEADER_CHANGE_RETRY`.
+/// How many times it asks for a store's address. TiKV: `LEADER_CHANGE_RETRY`.
 const GET_STORE_TRIES: u64 = 10;
 
+/// A whole simulated cluster.
 pub struct Cluster {
     origin: Origin,
-    /// The knobs that it began with. Those after an upgrade do not depend on them.
+    /// The release behaviors at the start. Those after an upgrade do not depend on them.
     first_knobs: KnobReader,
     pub(crate) ctx: Context,
     pub(crate) stores: SortedMap<StoreId, Store>,
@@ -71,8 +79,11 @@ pub struct Cluster {
     pub(crate) tidb: Tidb,
     pub(crate) clients: Clients,
     tiup: Tiup,
+    /// The files that `echo` has written, by name.
     files: SortedMap<String, Document>,
+    /// When PD's timer is scheduled to fire next.
     pd_due: Option<Millis>,
+    /// How many Raft messages have arrived.
     delivered: u64,
     /// How many events the invariants have been checked against.
     checked: usize,
@@ -99,12 +110,12 @@ impl Cluster {
     /// Builds a cluster and starts its processes at [`Millis::ZERO`].
     ///
     /// # Errors
-    /// What is wrong with the setup, see [`Setup::check`].
-    pub fn new(setup: &Setup, knobs: Knobs, seed: u64) -> Result<Cluster, SetupError> {
+    /// The first error in the setup, see [`Setup::check`].
+    pub fn new(setup: &Setup, behaviors: Knobs, seed: u64) -> Result<Cluster, SetupError> {
         setup.check()?;
-        let reader = KnobReader::new(knobs);
+        let reader = KnobReader::new(behaviors);
         let mut cluster = Cluster {
-            origin: Origin { setup: Arc::new(setup.clone()), knobs, seed },
+            origin: Origin { setup: Arc::new(setup.clone()), knobs: behaviors, seed },
             ctx: Context::new(reader.clone(), setup, seed),
             stores: SortedMap::new(),
             pd: Pd::new(setup, reader.clone(), first_free_id(setup)),
@@ -121,6 +132,7 @@ impl Cluster {
             history: HistoryMeter::default(),
             monitor: Monitor::default(),
         };
+
         cluster.place_stores(setup);
         cluster.start_stores(setup);
         cluster.elect_named_leaders(setup);
@@ -129,10 +141,12 @@ impl Cluster {
         Ok(cluster)
     }
 
+    /// Creates the stores of the setup, and writes their initial peers and tombstones to disk.
     fn place_stores(&mut self, setup: &Setup) {
         for store in &setup.stores {
             self.place_store(&store.meta);
         }
+
         for region in &setup.regions {
             self.ctx.checker.on_setup(&region.region);
             let committed = region.committed();
@@ -148,6 +162,8 @@ impl Cluster {
                     }
                 }
             }
+
+            // Tell the invariant checker about the writes that were committed before the run.
             if 0 < committed {
                 let last = INIT_LOG_INDEX + committed;
                 for index in INIT_LOG_INDEX..=last {
@@ -155,6 +171,7 @@ impl Cluster {
                 }
                 self.ctx.checker.on_acknowledged(shared.id, last, INIT_LOG_TERM);
             }
+
             for (store, peer) in &region.tombstones {
                 if let Some(store) = self.stores.get_mut(store) {
                     store.place_tombstone(shared.clone(), *peer);
@@ -164,8 +181,10 @@ impl Cluster {
         }
     }
 
+    /// Starts the stores that run at the beginning, with their heartbeats spread over time.
     fn start_stores(&mut self, setup: &Setup) {
         for setup in setup.stores.iter().filter(|store| store.running) {
+            // Draw in any case, so that one store's fixed phase does not shift the others.
             let drawn = self.ctx.prng.between(0, STORE_HEARTBEAT_MS - 1);
             let phase = setup.heartbeat_phase_ms.unwrap_or(drawn);
             let store = self.stores.get_mut(&setup.meta.id).expect("it was just placed");
@@ -173,6 +192,7 @@ impl Cluster {
         }
     }
 
+    /// Lets the peers campaign at once that the setup names as leaders.
     fn elect_named_leaders(&mut self, setup: &Setup) {
         for region in &setup.regions {
             let Some(store) = region.leader.and_then(|id| self.stores.get_mut(&id)) else {
@@ -194,7 +214,7 @@ impl Cluster {
         self.ctx.knobs.shown()
     }
 
-    /// The knobs with which it could have begun, and have gone the same way up to now.
+    /// The release behaviors with which the run would have gone the same way so far.
     pub fn alike_knobs(&self) -> AlikeKnobs {
         self.first_knobs.alike()
     }
@@ -204,7 +224,7 @@ impl Cluster {
         self.ctx.events.all()
     }
 
-    /// The safety invariants that this run has broken: none, unless this program has a defect.
+    /// The violations of safety invariants in this run: none, unless the simulation has a bug.
     pub fn broken_invariants(&self) -> &[Broken] {
         self.ctx.checker.broken()
     }
@@ -230,15 +250,15 @@ impl Cluster {
         &self.clients
     }
 
-    /// What became of the clients' requests.
+    /// The outcomes of the clients' requests.
     pub fn client_stats(&self) -> &ClientStats {
         &self.ctx.client_stats
     }
 
-    /// Whether a query over a whole table that only TiFlash may answer is answered now.
+    /// Runs a query over a whole table that only TiFlash may answer.
     ///
     /// # Errors
-    /// Why not, in TiDB's words.
+    /// TiDB's error, if the query would fail now.
     pub fn query_tiflash(&self, table: TableId) -> Result<(), SqlError> {
         tiflash::query(table, &self.tidb, &self.pd, &self.stores, &self.ctx)
     }
@@ -248,7 +268,7 @@ impl Cluster {
         self.files.get(name)
     }
 
-    /// Raft messages under way.
+    /// The number of Raft messages that are in the network now.
     pub fn in_flight(&self) -> usize {
         self.ctx.queue.in_flight()
     }
@@ -263,23 +283,27 @@ impl Cluster {
         self.delivered
     }
 
-    /// Resolves in all stores that gave no address.
+    /// The number of failed address lookups, summed over all stores.
     pub fn failed_resolves(&self) -> u64 {
         self.stores.values().map(Store::failed_resolves).sum()
     }
 
-    /// Resolve loops that no region needs any more: the store that asks, and for which.
+    /// The address lookups that keep retrying although no Region needs them any more, as pairs of
+    /// the asking store and its target.
     pub fn orphaned_resolve_loops(&self) -> Vec<(StoreId, StoreId)> {
-        let loops = |store: &Store| {
-            let targets = store.orphaned_resolve_loops().into_iter();
-            targets.map(|target| (store.id(), target)).collect::<Vec<_>>()
-        };
-        self.stores.values().flat_map(loops).collect()
+        let mut loops = Vec::new();
+        for store in self.stores.values() {
+            for target in store.orphaned_resolve_loops() {
+                loops.push((store.id(), target));
+            }
+        }
+        loops
     }
 
     /// Every region that some running store has a peer of, by ascending id.
     pub fn region_ids(&self) -> impl Iterator<Item = RegionId> {
-        SortedSet::from_iter(self.stores.values().flat_map(|s| s.peers.keys().copied())).into_iter()
+        let ids = self.stores.values().flat_map(|store| store.peers.keys().copied());
+        ids.collect::<SortedSet<_>>().into_iter()
     }
 
     /// The peer that leads the region, in the highest term if several think so.
@@ -295,31 +319,33 @@ impl Cluster {
         self.leader_of(region).map(PeerFsm::region).or_else(newest)
     }
 
-    /// Members that will never answer, by ascending region and peer.
+    /// The members that will never answer, each with the reason, by ascending Region and peer.
     pub fn dead_peers(&self) -> Vec<(RegionId, Peer, DeadReason)> {
         let mut dead = Vec::new();
         for region in self.region_ids() {
             let members = self.newest_region(region).map(|region| region.peers.clone());
             for peer in members.unwrap_or_default() {
-                dead.extend(self.dead_reason(region, peer).map(|why| (region, peer, why)));
+                if let Some(reason) = self.dead_reason(region, peer) {
+                    dead.push((region, peer, reason));
+                }
             }
         }
         dead.order_by_key(|(region, peer, _)| (*region, peer.id));
         dead
     }
 
-    /// Whether a recovery replaced members of this region that lived on, or live again.
+    /// Whether a recovery has replaced members of this Region that kept running, or run again.
     pub fn may_have_two_leaders(&self, region: RegionId) -> bool {
         self.ctx.checker.expects_two_leaders(region)
     }
 
-    /// The stores that PD has marked as Tombstone, or a recovery did without, at some time: their
-    /// peers may have been replaced, and they should not be started again.
+    /// The stores that were ever marked as Tombstone, or left out of an unsafe recovery. Their
+    /// peers may have been replaced, so they should not be started again.
     pub fn given_up(&self) -> impl Iterator<Item = StoreId> {
         self.ctx.checker.given_up().iter().copied()
     }
 
-    /// Those of them whose peers an unsafe recovery has replaced.
+    /// The given-up stores whose peers an unsafe recovery has replaced.
     pub fn replaced(&self) -> impl Iterator<Item = StoreId> {
         self.ctx.checker.replaced().iter().copied()
     }
@@ -329,7 +355,7 @@ impl Cluster {
         self.ctx.checker.returned().iter().copied()
     }
 
-    /// Why this member will never answer, if that is so.
+    /// Why this member of a Region will never answer; `None` if it can.
     pub fn dead_reason(&self, region: RegionId, peer: Peer) -> Option<DeadReason> {
         let store = self.stores.get(&peer.store).filter(|store| store.is_running());
         match (self.pd.stores().get(&peer.store), store) {
@@ -339,21 +365,22 @@ impl Cluster {
             }
             (Some(_), None) => Some(DeadReason::StoreStopped),
             (Some(_), Some(store)) => match store.peer(region) {
-                Some(here) if here.id() == peer.id => None,
-                // An operator adds a member first, and its store makes the peer when the leader's
-                // first message arrives.
+                Some(local) if local.id() == peer.id => None,
+                // An operator adds the member first. Its store creates the peer only when the
+                // leader's first message arrives.
                 Some(_) | None if self.is_under_operator(region) => None,
                 Some(_) | None => Some(DeadReason::NoPeerOnStore),
             },
         }
     }
 
-    /// Whether PD changes the region, and there is a leader to carry it out.
+    /// Whether PD has an operator for the Region, and there is a leader to execute it.
     fn is_under_operator(&self, region: RegionId) -> bool {
         self.pd.operator(region).is_some() && self.leader_of(region).is_some()
     }
 
-    /// A digest of the run so far: equal for runs that went the same way, natively and in wasm.
+    /// A hash of the run so far: equal for runs that went the same way, natively and in wasm.
+    /// Recorded runs depend on it, so the order and the packing of the values must not change.
     pub fn fingerprint(&self) -> u64 {
         let mut digest = self.ctx.trace;
         digest.number(self.ctx.now.0);
@@ -362,10 +389,11 @@ impl Cluster {
             store.digest(&mut |number| digest.number(number));
         }
         fold_pd(&self.pd, &mut digest);
+
         for table in self.tidb.tables() {
             digest.number(table.id.0);
             digest.number(table.replica_count);
-            digest.number(table.held.map_or(u64::MAX, |count| count));
+            digest.number(table.held.unwrap_or(u64::MAX));
             digest.number(table.progress_bp << 1 | u64::from(table.available));
             table.policy.iter().for_each(|policy| digest.bytes(policy.as_bytes()));
         }
@@ -376,27 +404,30 @@ impl Cluster {
         for dropped in self.tidb.dropped() {
             digest.number(dropped.id.0 << 40 ^ dropped.at.0);
         }
+
         self.ctx.network.digest(&mut |number| digest.number(number));
         self.ctx.machines.digest(&mut |number| digest.number(number));
         self.clients.digest(&mut |number| digest.number(number));
         digest.value()
     }
 
-    /// Carries out `command` now, or refuses it and changes nothing but the log of a store that
-    /// PD turns away.
+    /// Executes `command` now, and returns the new events. A refused command changes nothing,
+    /// except that a store which PD refuses to start logs the error.
     ///
     /// # Errors
-    /// The reason why it cannot be carried out, in the words of the real tool where it has some.
+    /// Why the command is refused, with the real tool's message where there is one.
     pub fn apply(&mut self, command: &Command) -> Result<&[Event], Refusal> {
         let command = &*self.resolve(command)?;
         self.admit(command)?;
-        let first = self.ctx.events.all().len();
+
+        let first_new = self.ctx.events.all().len();
         let cause = self.ctx.emit(EventKind::Commanded(command.clone()), None);
         self.carry_out(command, cause);
+        // The command may have made PD reachable, or given it work.
         self.start_waiting_stores();
         self.arm_pd();
         self.check_invariants();
-        Ok(&self.ctx.events.all()[first..])
+        Ok(&self.ctx.events.all()[first_new..])
     }
 
     /// Checks a command, and reserves the room that it needs.
@@ -410,15 +441,15 @@ impl Cluster {
     /// Dispatches everything that is due by `until`, and returns the new events.
     pub fn advance(&mut self, until: Millis) -> &[Event] {
         let first = self.ctx.events.all().len();
-        let mut left = usize::MAX;
-        self.advance_bounded(until, &mut left);
+        let mut budget = usize::MAX;
+        self.advance_bounded(until, &mut budget);
         &self.ctx.events.all()[first..]
     }
 
-    /// Dispatches what is due by `until`, at most as many as are `left`, and takes them
-    /// from that. Returns whether all have happened; until then the cluster is between two moments.
-    pub fn advance_bounded(&mut self, until: Millis, left: &mut usize) -> bool {
-        let is_done = self.dispatch_due(until, left);
+    /// Like [`Cluster::advance`], but dispatches at most `budget` items, and subtracts them from
+    /// it. Returns whether `until` was reached. If not, an instant may be only partly simulated.
+    pub fn advance_bounded(&mut self, until: Millis, budget: &mut usize) -> bool {
+        let is_done = self.dispatch_due(until, budget);
         if is_done {
             self.check_invariants();
         }
@@ -427,19 +458,19 @@ impl Cluster {
 
     /// [`Cluster::advance_bounded`] without the closing check of the invariants, which is costly.
     /// A caller that takes many short steps ends them with [`Cluster::advance`].
-    pub fn dispatch_due(&mut self, until: Millis, left: &mut usize) -> bool {
-        while 0 < *left {
-            let Some((at, item)) = self.ctx.queue.pop(until) else {
+    pub fn dispatch_due(&mut self, until: Millis, budget: &mut usize) -> bool {
+        while 0 < *budget {
+            let Some((due_at, item)) = self.ctx.queue.pop(until) else {
                 self.scrape_before(until);
                 self.ctx.now = self.ctx.now.max(until);
                 return true;
             };
-            *left -= 1;
-            self.scrape_before(at);
-            self.ctx.now = at;
+            *budget -= 1;
+            self.scrape_before(due_at);
+            self.ctx.now = due_at;
             self.dispatch(item);
             self.meter_history();
-            // In tests after every step, else at the end: the invariants look at the whole cluster.
+            // The check visits the whole cluster, so only debug builds run it after every item.
             if cfg!(debug_assertions) {
                 self.check_invariants();
             }
@@ -447,12 +478,13 @@ impl Cluster {
         false
     }
 
-    /// When the next thing is due; nothing happens before.
+    /// When the next item is due. Nothing happens before then.
     pub fn next_due(&self) -> Option<Millis> {
         self.ctx.queue.next_at()
     }
 
-    /// Checks the invariants over the whole cluster, if something happened that could break them.
+    /// Checks the invariants that the events since the last check could have violated, and emits an
+    /// event for each new violation.
     fn check_invariants(&mut self) {
         for event in &self.ctx.events.all()[self.checked..] {
             self.ctx.checker.on_event(&event.kind);
@@ -460,22 +492,23 @@ impl Cluster {
             if let EventKind::RecoveryStage { stage, .. } = event.kind
                 && stage.changes_peers()
             {
-                let counted_on =
-                    SortedSet::from_iter(self.pd.recovery().progress().map(|(store, _)| store));
-                self.ctx.checker.on_recovery(self.stores.keys().copied(), &counted_on);
+                let reporting_stores: SortedSet<StoreId> =
+                    self.pd.recovery().progress().map(|(store, _)| store).collect();
+                self.ctx.checker.on_recovery(self.stores.keys().copied(), &reporting_stores);
             }
         }
-        let found = invariants::check(self, &self.events()[self.checked..]);
-        self.ctx.checker.record(found);
-        for invariant in self.ctx.checker.take_new() {
-            self.ctx.emit(EventKind::InvariantBroken(invariant), None);
+
+        let violations = invariants::check(self, &self.events()[self.checked..]);
+        self.ctx.checker.record(violations);
+        for violation in self.ctx.checker.take_new() {
+            self.ctx.emit(EventKind::InvariantBroken(violation), None);
         }
         self.checked = self.events().len();
     }
 
-    /// Lets the next scheduled thing happen. What is due at a store that has stopped is dropped.
+    /// Passes an item of the event queue to its handler. Items for a stopped store are dropped.
     fn dispatch(&mut self, item: Scheduled) {
-        // What is due at a stalled process waits until that goes on.
+        // Items for a stalled process wait until it resumes.
         let Some(item) = self.ctx.machines.hold(item) else { return };
         match item {
             Scheduled::Raft(envelope) => self.deliver(envelope),
@@ -493,12 +526,12 @@ impl Cluster {
             Scheduled::StaleTick(timer) => {
                 self.at_store(timer.store, |store, ctx| store.on_stale_tick(timer, ctx));
             }
-            // A source offers itself until its target has taken it in, since an offer may be lost.
+            // A merge source keeps asking its target to commit, since the request may be lost.
             // TiKV: `fsm/peer.rs:on_check_merge`.
             Scheduled::MergeCheck(timer) => {
                 self.at_store(timer.store, |store, ctx| store.on_merge_check(timer, ctx));
             }
-            // PD cannot call a store: what it wants of one goes with the answer to this heartbeat.
+            // PD cannot call a store, so it sends its requests in the response to this heartbeat.
             // TiKV: `fsm/store.rs:on_pd_store_heartbeat_tick`.
             Scheduled::StoreTick(incarnation) => {
                 self.at_store(incarnation.store, |store, ctx| {
@@ -509,12 +542,12 @@ impl Cluster {
                 store.on_connection(ctx, |client, ctx, out| client.on_due(timer, ctx, out));
             }),
             Scheduled::ConnectionLost(timer) => self.lose_connection(timer),
-            // A machine that is cut off closes no connection, so gRPC asks it for a sign of life.
+            // A machine that is cut off closes no connection, so gRPC relies on keepalive pings.
             // TiKV: `raft_client.rs:connect`.
             Scheduled::KeepaliveExpired(timer) => self.keepalive_expired(timer),
             Scheduled::GetStore { timer, asked_at } => self.get_store(timer, asked_at),
             Scheduled::StoreAnswer(timer, answer) => {
-                self.at_store(timer.store, |s, ctx| s.on_store_answer(timer, *answer, ctx));
+                self.at_store(timer.store, |store, ctx| store.on_store_answer(timer, *answer, ctx));
             }
             Scheduled::AskStores(incarnation) => self.ask_stores(incarnation),
             Scheduled::StoreList(incarnation, stores) => {
@@ -529,8 +562,8 @@ impl Cluster {
             Scheduled::ApplyDue(timer) => {
                 self.at_store(timer.store, |store, ctx| store.on_apply_due(timer, ctx));
             }
-            // raft-rs sends a member no entries while a snapshot is under way, so TiKV reports what
-            // became of it. TiKV: `raft_client.rs:send_snapshot_sock`.
+            // raft-rs sends a member no entries while a snapshot is in flight, so TiKV has to
+            // report its result. TiKV: `raft_client.rs:send_snapshot_sock`.
             Scheduled::SnapshotSent { incarnation, region, to } => {
                 self.snapshot_sent(incarnation, region, to)
             }
@@ -543,17 +576,17 @@ impl Cluster {
             Scheduled::RegionHeartbeat(heartbeat) => self.region_heartbeat(*heartbeat),
             // Only PD can give ids that no other region has. TiKV:
             // `worker/pd.rs:handle_ask_batch_split`.
-            Scheduled::AskSplit(asked, incarnation) => self.ask_split(asked, incarnation),
-            Scheduled::SplitAnswer(asked, ids, incarnation) => {
+            Scheduled::AskSplit(request, incarnation) => self.ask_split(request, incarnation),
+            Scheduled::SplitAnswer(request, ids, incarnation) => {
                 self.at_store(incarnation.store, |store, ctx| {
-                    store.on_split_answer(*asked, ids, incarnation, ctx);
+                    store.on_split_answer(*request, ids, incarnation, ctx);
                 })
             }
             // A step of a PD operator goes to the leader, as no other peer can propose it. TiKV:
             // `worker/pd.rs:schedule_heartbeat_receiver`.
-            Scheduled::Schedule(order) => {
-                let store = order.target.store;
-                self.at_store(store, |store, ctx| store.on_schedule(&order, ctx));
+            Scheduled::Schedule(request) => {
+                let store = request.target.store;
+                self.at_store(store, |store, ctx| store.on_schedule(&request, ctx));
             }
             Scheduled::PdDue => self.pd_is_due(),
             // Every TiKV reports its regions to a new PD leader, which knows no region's leader
@@ -562,7 +595,7 @@ impl Cluster {
                 let running = self.stores.values_mut().filter(|store| store.is_running());
                 running.for_each(|store| store.on_pd_reconnected(&mut self.ctx));
             }
-            // TiDB does not hear when a replica is ready: it asks, every two seconds.
+            // Nothing notifies TiDB when a TiFlash replica is ready, so it polls.
             Scheduled::TidbPoll => {
                 self.release_held_changes();
                 self.tidb.poll(&self.pd, &self.stores, &mut self.ctx);
@@ -573,11 +606,12 @@ impl Cluster {
             }
             Scheduled::TiupDue(cause) => self.resume_tiup(cause),
             Scheduled::TidbGc => self.collect_garbage(),
-            Scheduled::Request(ask, region) => {
-                self.clients.on_due(ask, region, &self.pd, &mut self.stores, &mut self.ctx);
+            Scheduled::Request(kind, region) => {
+                self.clients.on_due(kind, region, &self.pd, &mut self.stores, &mut self.ctx);
             }
             Scheduled::Query(table) => self.query_is_due(table),
         }
+
         // Clients write to whole tables, so they follow the splits and merges of regions.
         for region in std::mem::take(&mut self.ctx.split_off) {
             self.clients.add_region(&region, &mut self.ctx);
@@ -585,6 +619,7 @@ impl Cluster {
         for region in std::mem::take(&mut self.ctx.merged_away) {
             self.clients.remove_region(region);
         }
+        // These follow-ups need the whole cluster, which the handlers above cannot borrow.
         while let Some(region) = self.ctx.checker.next_split_brain_suspect() {
             self.check_split_brain(region);
         }
@@ -593,13 +628,14 @@ impl Cluster {
         }
     }
 
+    /// Drops a connection if its keepalive ping gets no answer: the target is stalled or cut off.
     fn keepalive_expired(&mut self, timer: ConnectionTimer) {
-        let is_mute = self.is_paused(timer.target);
-        if is_mute || !self.ctx.network.carries(timer.store, timer.target) {
+        if self.is_paused(timer.target) || !self.ctx.network.carries(timer.store, timer.target) {
             self.lose_connection(timer);
         }
     }
 
+    /// Runs a periodic TiFlash query and counts its result, unless the queries were turned off.
     fn query_is_due(&mut self, table: TableId) {
         if self.clients.next_query(table, &mut self.ctx) {
             let result = self.query_tiflash(table);
@@ -607,13 +643,14 @@ impl Cluster {
         }
     }
 
+    /// Calls `f` with the store, if it runs.
     fn at_store(&mut self, store: StoreId, f: impl FnOnce(&mut Store, &mut Context)) {
         if let Some(store) = self.stores.get_mut(&store).filter(|store| store.is_running()) {
             f(store, &mut self.ctx);
         }
     }
 
-    /// As [`Cluster::at_store`], unless the process has ended since.
+    /// Calls `f` with the store, if the same process still runs: it has not restarted since.
     fn at_incarnation(
         &mut self,
         incarnation: Incarnation,
@@ -626,20 +663,24 @@ impl Cluster {
         });
     }
 
+    /// Passes an arriving Raft message to its store, unless it was lost on the way.
     fn deliver(&mut self, envelope: Box<Envelope>) {
-        let (from, to) = (envelope.from.store, envelope.to.store);
+        let from = envelope.from.store;
+        let to = envelope.to.store;
         let network = &self.ctx.network;
-        // What a delay held back at the sender is lost with the sender.
+        // A message that a delay has held back at its sender is lost if that process has ended.
         let is_lost =
             |incarnation| network.incarnation(from) != incarnation || !network.is_running(from);
         if !network.is_open(from, to) || envelope.sender_incarnation.is_some_and(is_lost) {
             return;
         }
+
         self.delivered += 1;
         self.trace(&envelope);
         self.at_store(to, |store, ctx| store.on_envelope(envelope, ctx));
     }
 
+    /// Adds a delivered message to the run's fingerprint.
     fn trace(&mut self, envelope: &Envelope) {
         let trace = &mut self.ctx.trace;
         trace.number(self.ctx.now.0);
@@ -656,17 +697,18 @@ impl Cluster {
         });
     }
 
+    /// Tells the sender of a snapshot whether it has reached the peer `to`.
     fn snapshot_sent(&mut self, incarnation: Incarnation, region: RegionId, to: Peer) {
         let delivered = self.stores.get(&to.store).is_some_and(Store::is_running)
             && self.ctx.network.is_open(incarnation.store, to.store)
             && !self.is_paused(to.store);
-        self.at_store(incarnation.store, |store, ctx| {
-            if store.incarnation() == incarnation {
-                store.on_snapshot_sent(region, to, delivered, ctx);
-            }
+        self.at_incarnation(incarnation, |store, ctx| {
+            store.on_snapshot_sent(region, to, delivered, ctx);
         });
     }
 
+    /// Ends a store's process, whether it runs or still waits for PD. Without a `cause`, the latest
+    /// event of the process, such as a panic, is the cause.
     pub(crate) fn stop_store(&mut self, id: StoreId, cause: Option<EventId>) {
         if self.end_wait_for_pd(id).is_some() {
             self.ctx.emit(EventKind::StoreStopped(id), cause);
@@ -678,7 +720,8 @@ impl Cluster {
         self.end_process_faults(id);
         let cause = cause.or(self.ctx.events.latest(Subject::Process(id)));
         self.ctx.emit(EventKind::StoreStopped(id), cause);
-        // The machine still stands: its kernel resets the connections at once.
+
+        // The machine is still up, so its kernel resets the connections at once.
         for store in self.stores.values().filter(|store| store.is_running()) {
             for timer in store.client().established(id) {
                 let latency = self.ctx.network.latency(id, store.id());
@@ -688,24 +731,27 @@ impl Cluster {
     }
 }
 
-/// Folds what PD knows, wants and is doing.
+/// Adds PD's state to a fingerprint: its configuration, recovery, stores, Regions and operators.
 fn fold_pd(pd: &Pd, digest: &mut Fingerprint) {
     pd.digest_lost_stores(&mut |number| digest.number(number));
     pd.replication().digest(&mut |number| digest.number(number));
     digest.number(pd.max_replicas() << 1 | u64::from(pd.halt() == Halt::Halted));
-    let apart = pd
-        .rules()
-        .iter()
-        .flat_map(|rule| rule.location_labels.iter().chain([&rule.isolation_level]));
-    apart.filter(|label| !label.is_empty()).for_each(|label| digest.bytes(label.as_bytes()));
+
+    for rule in pd.rules() {
+        let labels = rule.location_labels.iter().chain([&rule.isolation_level]);
+        for label in labels.filter(|label| !label.is_empty()) {
+            digest.bytes(label.as_bytes());
+        }
+    }
     for (store, plan) in pd.plans_waiting() {
         digest.number(store.0 << 32 ^ plan.step);
     }
     pd.digest_life(&mut |number| digest.number(number));
     digest.number(pd.recovery().step() << 8 | pd.recovery().stage() as u64);
+
     for record in pd.stores().values() {
         digest.number(record.meta.id.0 << 8 | record.state as u64);
-        digest.number(record.last_heartbeat.map_or(u64::MAX, |at| at.0));
+        digest.number(record.last_heartbeat.map_or(u64::MAX, |time| time.0));
     }
     for info in pd.regions() {
         digest.number(info.region.id.0);
@@ -719,7 +765,8 @@ fn fold_pd(pd: &Pd, digest: &mut Fingerprint) {
     }
 }
 
-/// The first id PD may hand out: far enough above all that are taken to be told apart.
+/// The first ID that PD may allocate. It follows the next full thousand above the setup's IDs, so
+/// that new IDs are easy to recognize.
 fn first_free_id(setup: &Setup) -> u64 {
     let stores = setup.stores.iter().map(|store| store.meta.id.0);
     let regions = setup.regions.iter().map(|region| region.region.id.0);

@@ -1,5 +1,5 @@
-//! Resolves the names in a command that depend on earlier ones: files, hosts, and tables after
-//! `USE`.
+//! Resolves the names in a command whose meaning depends on the cluster's state: files, hosts, and
+//! tables after `USE`.
 
 use std::borrow::Cow;
 
@@ -9,8 +9,8 @@ use crate::proto::file::FileCommand;
 use crate::proto::refusal::Refusal;
 
 impl Cluster {
-    /// The command with the content of its file, the stores of its hosts, and the database of its
-    /// table.
+    /// Rewrites a command so that it stands alone: a file name becomes the file's content, a host
+    /// becomes its stores, and a table name gets its database.
     ///
     /// # Errors
     /// There is no such file or host, or no database is selected.
@@ -23,6 +23,7 @@ impl Cluster {
         if let Command::Machine(MachineCommand::OnHost(hosts, action)) = command {
             return self.resolve_on_hosts(hosts, action).map(Cow::Owned);
         }
+
         if !matches!(command, Command::Table(_) | Command::SetTiflashReplica { .. }) {
             return Ok(Cow::Borrowed(command));
         }

@@ -1,4 +1,5 @@
-//! The simulated cluster as [`Facts`] for the health rules. Every fact is known.
+//! Describes the simulated cluster as [`Facts`], the input of the health rules. Unlike the files of
+//! a real cluster, the simulation knows every fact.
 
 use std::borrow::Cow;
 
@@ -22,8 +23,8 @@ use crate::tidb::Table;
 use crate::tikv::raftstore::{PeerFsm, Store};
 
 impl Cluster {
-    /// What speaks against changing a table's replicas now; empty if the table is healthy, `None`
-    /// if there is no such table.
+    /// The issues that make it unsafe to change a table's replicas now. Empty if the table is
+    /// healthy; `None` if there is no such table.
     pub fn health(&self, table: &str) -> Option<Vec<HealthIssue>> {
         Some(self.health_of(Scope::Table(self.tidb.table(table)?.id)))
     }
@@ -39,10 +40,14 @@ impl Cluster {
         Recovery::of(&facts, &facts.failed_stores())
     }
 
+    /// The cluster's current state, for the health rules.
     pub fn facts(&self) -> Facts<'_> {
         let (regions, peers) = self.region_facts();
         let mut tables: Vec<TableFacts> = self.tidb.tables().map(table_facts).collect();
         tables.order_by_key(|table| table.id);
+        // TiDB keeps the definitions of its tables under the prefix `m`.
+        let metadata_ranges =
+            if tables.is_empty() { Vec::new() } else { vec![(Key::new(b"m"), Key::new(b"n"))] };
         let members = self.pd.members();
         Facts {
             knobs: Some(self.knobs()),
@@ -63,7 +68,7 @@ impl Cluster {
             regions,
             knows_regions: true,
             has_only_gaps: false,
-            definitions: Vec::from_iter(tables.first().map(|_| (Key::new(b"m"), Key::new(b"n")))),
+            definitions: metadata_ranges,
             peers,
             tables,
             knows_tiflash: true,
@@ -80,8 +85,8 @@ impl Cluster {
         }
     }
 
-    /// A store as PD has it on record, with the labels that were set with pd-ctl. Without a record,
-    /// it is as the store was configured.
+    /// A store's metadata as PD records it, including labels that were set with pd-ctl. Without a
+    /// record, the store's own configuration.
     pub fn store_meta<'a>(&'a self, store: &'a Store) -> &'a StoreMeta {
         self.pd.stores().get(&store.id()).map_or(store.meta(), |record| &record.meta)
     }
@@ -91,79 +96,116 @@ impl Cluster {
         Space::of(disk, store.meta().engine, self.pd.is_low_space(store.id()))
     }
 
+    /// Combines PD's record of a store with the true state of its process and disk.
     fn store_facts<'a>(&'a self, store: &'a Store) -> StoreFacts<'a> {
-        let (id, now) = (store.id(), self.ctx.now);
+        let id = store.id();
+        let now = self.ctx.now;
         let record = self.pd.stores().get(&id);
-        let process = match store.is_running() {
-            true if self.is_paused(id) => Process::Paused,
-            true if self.ctx.machines.is_applier_held(id) => Process::NotApplying,
-            true => Process::Running,
-            false if store.waits_for_pd() => Process::WaitingForPd,
-            false => Process::Stopped,
-        };
+        let process = self.process_state(store);
         let disk = self.ctx.disks.space(id, store.used_mib());
+        // A huge Region count turns off PD's exception for stores with few Regions.
+        let is_past_space_ratio = is_low_space(disk, self.pd.config().low_space_ratio, || u64::MAX);
         StoreFacts {
             meta: self.store_meta(store),
             is_compute: false,
             record: record.map_or(Record::Missing, |record| Record::Status(record.status(now))),
             is_heard: Some(record.is_some_and(|record| !record.is_disconnected(now))),
-            silent_ms: record.and_then(|record| record.last_heartbeat).map(|at| now.since(at)),
+            silent_ms: record.and_then(|record| record.last_heartbeat).map(|time| now.since(time)),
             started_ms: None,
             is_destroyed: record.is_some_and(|record| record.physically_destroyed),
             process: Some(process),
             space: Some(self.space(store)),
-            is_past_space_ratio: is_low_space(disk, self.pd.config().low_space_ratio, || u64::MAX),
+            is_past_space_ratio,
             region_count: None,
             slow_score: Some(self.slow_score(id)),
             version: None,
         }
     }
 
-    /// Every Region that PD or a running store has, unless another one is led in its place.
+    fn process_state(&self, store: &Store) -> Process {
+        if !store.is_running() {
+            if store.waits_for_pd() { Process::WaitingForPd } else { Process::Stopped }
+        } else if self.is_paused(store.id()) {
+            Process::Paused
+        } else if self.ctx.machines.is_applier_held(store.id()) {
+            Process::NotApplying
+        } else {
+            Process::Running
+        }
+    }
+
+    /// The facts of every Region that a running store or PD knows, in key order, and of those
+    /// members that differ from the default.
     fn region_facts(&self) -> (Vec<RegionFacts<'_>>, SortedMap<PeerId, PeerFacts>) {
         let mut running: Vec<&PeerFsm> = self.stores.values().flat_map(Store::peers).collect();
         running.order_by_key(|peer| peer.region_id());
-        let held = running.chunk_by(|a, b| a.region_id() == b.region_id());
-        let is_held = |id: RegionId| running.binary_search_by_key(&id, |it| it.region_id()).is_ok();
-        let only_in_pd = self.pd.regions().filter(|info| {
-            !is_held(info.id()) && (info.leader.is_some() || !self.has_leader_in(&info.region))
-        });
-        let all = held.map(|peers| (peers, self.pd.region(peers[0].region_id())));
-        let (mut regions, mut marks) = (Vec::new(), Vec::new());
-        for (peers, info) in all.chain(only_in_pd.map(|info| (&[][..], Some(info)))) {
-            let leader =
-                peers.iter().filter(|it| it.is_leader()).max_by_key(|it| it.term()).copied();
-            let newest = leader.or(peers.iter().copied().max_by_key(|peer| peer.region().epoch));
-            let own = newest.map(|peer| &**peer.region());
-            let with_members = own.filter(|region| !region.peers.is_empty());
-            let region = with_members.or(info.map(|info| &*info.region)).or(own);
-            let region = region.expect("a store or PD has the Region");
-            // What PD loaded from its storage, and no leader has reported since, is no knowledge.
-            let info = info.filter(|info| info.leader.is_some());
-            let operator = self.pd.operator(region.id).map(|operator| operator.name);
-            let is_changing = operator.is_some() && leader.is_some();
-            for member in &region.peers {
-                let facts = self.peer_facts(region.id, *member, peers, info, is_changing);
-                marks.extend((facts != PeerFacts::default()).then_some((member.id, facts)));
-            }
-            regions.push(RegionFacts {
-                region,
-                has_range: !region.peers.is_empty(),
-                leader: match leader {
-                    Some(leader) if leader.force_leader().is_some() => Leader::Forced,
-                    Some(leader) => Leader::Elected(leader.store()),
-                    None => Leader::None,
-                },
-                in_pd: self.in_pd(region, info, leader.is_some()),
-                has_operator: operator.is_some(),
-                operator,
-            });
+        let mut regions = Vec::new();
+        let mut members = Vec::new();
+        for peers in running.chunk_by(|a, b| a.region_id() == b.region_id()) {
+            let info = self.pd.region(peers[0].region_id());
+            regions.push(self.describe_region(peers, info, &mut members));
         }
-        regions.order_by_key(|it| (!it.has_range, &it.region.start, it.region.id));
-        marks.order_by_key(|(peer, _)| *peer);
-        (regions, marks.into_iter().collect())
+
+        // Add the Regions that only PD knows, unless PD has merely loaded one from its storage and
+        // another Region leads its keys.
+        for info in self.pd.regions() {
+            let has_running_peer =
+                running.binary_search_by_key(&info.id(), |peer| peer.region_id()).is_ok();
+            if !has_running_peer && (info.leader.is_some() || !self.has_leader_in(&info.region)) {
+                regions.push(self.describe_region(&[], Some(info), &mut members));
+            }
+        }
+
+        regions.order_by_key(|facts| (!facts.has_range, &facts.region.start, facts.region.id));
+        members.order_by_key(|(peer, _)| *peer);
+        (regions, members.into_iter().collect())
     }
 
+    /// The facts of one Region, from its running `peers` and PD's `info`. Adds the facts of its
+    /// members to `members`, unless they are the default.
+    fn describe_region<'a>(
+        &self,
+        peers: &[&'a PeerFsm],
+        info: Option<&'a RegionInfo>,
+        members: &mut Vec<(PeerId, PeerFacts)>,
+    ) -> RegionFacts<'a> {
+        // Prefer the leader's copy of the Region, then the newest peer's. An uninitialized peer
+        // knows no members, so PD's copy is better than that.
+        let leaders = peers.iter().copied().filter(|peer| peer.is_leader());
+        let leader = leaders.max_by_key(|peer| peer.term());
+        let newest = leader.or(peers.iter().copied().max_by_key(|peer| peer.region().epoch));
+        let on_store = newest.map(|peer| &**peer.region());
+        let initialized = on_store.filter(|region| !region.peers.is_empty());
+        let region = initialized.or(info.map(|info| &*info.region)).or(on_store);
+        let region = region.expect("a store or PD has the Region");
+
+        // A Region that PD has only loaded from its storage counts as unreported.
+        let reported = info.filter(|info| info.leader.is_some());
+        let operator = self.pd.operator(region.id).map(|operator| operator.name);
+        let is_changing = operator.is_some() && leader.is_some();
+        for member in &region.peers {
+            let facts = self.peer_facts(region.id, *member, peers, reported, is_changing);
+            if facts != PeerFacts::default() {
+                members.push((member.id, facts));
+            }
+        }
+
+        RegionFacts {
+            region,
+            has_range: !region.peers.is_empty(),
+            leader: match leader {
+                Some(leader) if leader.force_leader().is_some() => Leader::Forced,
+                Some(leader) => Leader::Elected(leader.store()),
+                None => Leader::None,
+            },
+            in_pd: self.in_pd(region, reported, leader.is_some()),
+            has_operator: operator.is_some(),
+            operator,
+        }
+    }
+
+    /// The facts of one member, from the Region's `running` peers and PD's `info`. `is_changing`
+    /// says whether the Region's leader is executing an operator.
     fn peer_facts(
         &self,
         region: RegionId,
@@ -172,50 +214,60 @@ impl Cluster {
         info: Option<&RegionInfo>,
         is_changing: bool,
     ) -> PeerFacts {
-        let here = running.iter().find(|peer| peer.id() == member.id);
-        let store = || self.stores.get(&member.store).filter(|store| store.is_running());
-        let lacking = here.is_none().then(store).flatten();
-        let down = info.and_then(|info| info.down_peers.iter().find(|(it, _)| it.id == member.id));
-        let is_destroyed = lacking.is_some_and(|store| {
+        let peer = running.iter().find(|peer| peer.id() == member.id);
+        let store_without_peer = match peer {
+            Some(_) => None,
+            None => self.stores.get(&member.store).filter(|store| store.is_running()),
+        };
+        let is_absent = store_without_peer.is_some();
+        let is_destroyed = store_without_peer.is_some_and(|store| {
             store.peer(region).is_none() && store.tombstone_of(region) == Some(member.id)
         });
-        // An operator adds a member first, and its store makes the peer with the first message.
-        let is_coming = lacking.is_some() && is_changing && !is_destroyed;
+        // An operator adds the member first. Its store creates the peer with the first message.
+        let is_being_added = is_absent && is_changing && !is_destroyed;
+
+        let down =
+            info.and_then(|info| info.down_peers.iter().find(|(down, _)| down.id == member.id));
         PeerFacts {
             down_s: down.map(|(_, seconds)| *seconds),
             is_pending: info.is_some_and(|info| info.is_pending(member.id)),
             is_witness: false,
-            is_empty: is_coming || here.is_some_and(|peer| !peer.is_initialized()),
-            is_absent: lacking.is_some(),
+            is_empty: is_being_added || peer.is_some_and(|peer| !peer.is_initialized()),
+            is_absent,
             is_destroyed,
             is_in_doubt: false,
         }
     }
 
+    /// How PD's copy `info` differs from the true `region`, if it does. Without a leader, nobody
+    /// could update PD, so only a missing copy counts.
     fn in_pd<'a>(
         &self,
         region: &Region,
         info: Option<&'a RegionInfo>,
-        is_led: bool,
+        has_leader: bool,
     ) -> Option<InPd<'a>> {
         let Some(info) = info else {
-            let refused = is_led.then(|| self.refused_for(region)).flatten();
-            return Some(refused.map_or(InPd::Unreported, InPd::RefusedFor));
+            if has_leader && let Some(blocker) = self.refused_for(region) {
+                return Some(InPd::RefusedFor(blocker));
+            }
+            return Some(InPd::Unreported);
         };
         let agrees = info.epoch() == region.epoch && info.region.peers == region.peers;
-        (is_led && !agrees).then_some(InPd::Outdated(&info.region.epoch))
+        (has_leader && !agrees).then_some(InPd::Outdated(&info.region.epoch))
     }
 
-    /// The Region, only read from PD's storage, for which PD takes the heartbeats of this one for
-    /// stale. PD: `region.go:PreCheckPutRegion`.
+    /// The obsolete Region because of which PD rejects the heartbeats of `region` as stale. PD has
+    /// loaded it from its storage, and no store has it. PD: `region.go:PreCheckPutRegion`.
     fn refused_for(&self, region: &Region) -> Option<RegionId> {
-        let mut overlapping = self.pd.regions_in(&region.start, &region.end);
-        let refuses = |info: &&RegionInfo| {
-            info.leader.is_none() && region.epoch.version < info.epoch().version
-        };
-        overlapping.find(refuses).map(RegionInfo::id).filter(|by| !self.has_peer(*by))
+        let blocker = self
+            .pd
+            .regions_in(&region.start, &region.end)
+            .find(|info| info.leader.is_none() && info.epoch().version > region.epoch.version)?;
+        if self.has_peer(blocker.id()) { None } else { Some(blocker.id()) }
     }
 
+    /// The settings of PD that can stop it from scheduling.
     fn scheduling(&self) -> Scheduling {
         let config = self.pd.config();
         Scheduling {
@@ -228,13 +280,15 @@ impl Cluster {
         }
     }
 
+    /// The stage of PD's unsafe recovery, and the stores whose reports it waits for.
     fn recovery_facts(&self) -> RecoveryFacts {
         let recovery = self.pd.recovery();
-        let awaited = recovery.progress().filter(|(_, at)| *at != StoreProgress::Reported);
+        let awaited =
+            recovery.progress().filter(|(_, progress)| *progress != StoreProgress::Reported);
         RecoveryFacts {
             stage: recovery.stage(),
             lasted_ms: None,
-            // The records of the simulation tell which stores can be named.
+            // Only files need this: in the simulation, PD's records show which stores can be named.
             named: Vec::new(),
             awaited: awaited.map(|(store, _)| store).collect(),
             destroyed: Vec::new(),
@@ -242,6 +296,7 @@ impl Cluster {
         }
     }
 
+    /// The links that are cut in at least one direction, each with its smaller end first.
     fn cuts(&self) -> SortedSet<(Node, Node)> {
         let mut cuts = SortedSet::new();
         for fault in self.ctx.network.faults() {
@@ -261,6 +316,7 @@ fn table_facts(table: &Table) -> TableFacts {
     }
 }
 
+/// The stores whose address `store` keeps failing to look up, or that it has blacklisted.
 fn lookups(store: &Store) -> Vec<Lookup> {
     if !store.is_running() {
         return Vec::new();

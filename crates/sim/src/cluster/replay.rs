@@ -1,5 +1,5 @@
-//! Copies of a cluster. raft-rs cannot clone a node, so a copy is made by carrying out the same
-//! commands at the same times.
+//! Copies a cluster. raft-rs cannot clone a node, so the copy starts from the same setup and
+//! replays the same commands at the same times.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -11,7 +11,7 @@ use crate::proto::command::Command;
 use crate::proto::event::EventKind;
 use crate::proto::setup::Setup;
 
-/// How a cluster began. With the commands that it has carried out since, that is its whole history.
+/// The inputs from which a cluster started. With its commands, they determine its whole run.
 #[derive(Clone)]
 pub(super) struct Origin {
     pub(super) setup: Arc<Setup>,
@@ -19,46 +19,50 @@ pub(super) struct Origin {
     pub(super) seed: u64,
 }
 
-/// The way from a cluster's start to one of its moments.
+/// The recipe for a copy of a cluster at one moment.
 #[derive(Clone)]
 pub struct Replay {
     origin: Origin,
-    /// The commands that are still to come, moment by moment.
+    /// The commands that remain to be replayed, grouped by their time.
     past: VecDeque<(Millis, Vec<Command>)>,
-    /// The original's fingerprint at the last of these moments.
+    /// The original's fingerprint at the end of the replay.
     fingerprint: u64,
 }
 
 impl Replay {
-    /// The way to the cluster's present.
+    /// Records the commands that lead from the cluster's start to its current state.
     pub fn of(cluster: &Cluster) -> Replay {
-        let mut past: VecDeque<(Millis, Vec<Command>)> = VecDeque::new();
+        let mut remaining: VecDeque<(Millis, Vec<Command>)> = VecDeque::new();
         for event in cluster.events() {
-            if let EventKind::Commanded(command) = &event.kind {
-                match past.back_mut().filter(|(at, _)| *at == event.at) {
-                    Some((_, commands)) => commands.push(command.clone()),
-                    None => past.push_back((event.at, vec![command.clone()])),
-                }
+            let EventKind::Commanded(command) = &event.kind else { continue };
+            match remaining.back_mut() {
+                Some((time, commands)) if *time == event.at => commands.push(command.clone()),
+                Some(_) | None => remaining.push_back((event.at, vec![command.clone()])),
             }
         }
-        if past.back().is_none_or(|(at, _)| *at < cluster.now()) {
-            past.push_back((cluster.now(), Vec::new()));
+        // A last entry without commands makes the copy run on to the current time.
+        if remaining.back().is_none_or(|(time, _)| *time < cluster.now()) {
+            remaining.push_back((cluster.now(), Vec::new()));
         }
-        Replay { origin: cluster.origin.clone(), past, fingerprint: cluster.fingerprint() }
+        Replay {
+            origin: cluster.origin.clone(),
+            past: remaining,
+            fingerprint: cluster.fingerprint(),
+        }
     }
 
     /// A copy at the start, for [`Replay::catch_up`].
     pub fn start(&self) -> Cluster {
-        let Origin { setup, knobs, seed } = &self.origin;
-        Cluster::new(setup, *knobs, *seed).expect("the original began with it")
+        let origin = &self.origin;
+        Cluster::new(&origin.setup, origin.knobs, origin.seed).expect("the original began with it")
     }
 
-    /// Brings the copy nearer to the original, by at most as many items as are `left`. Returns
-    /// whether it has arrived.
-    pub fn catch_up(&mut self, copy: &mut Cluster, left: &mut usize) -> bool {
-        while let Some((at, commands)) = self.past.front() {
-            // A cluster has nothing to do at the moment at which it begins, before its commands.
-            if *at > Millis::ZERO && !copy.advance_bounded(*at, left) {
+    /// Replays more of the run on `copy`, dispatching at most `budget` items of its event queue.
+    /// Returns whether the copy has reached the original's state.
+    pub fn catch_up(&mut self, copy: &mut Cluster, budget: &mut usize) -> bool {
+        while let Some((time, commands)) = self.past.front() {
+            // Commands at time zero come before anything else that is due then.
+            if *time > Millis::ZERO && !copy.advance_bounded(*time, budget) {
                 return false;
             }
             for command in commands {

@@ -1,5 +1,6 @@
-//! Finds keys that two leaders serve at once. Raft rules this out, unless an operator has replaced
-//! a majority by force and the old one runs, so it is harm to the cluster and no broken invariant.
+//! Detects a split brain: keys that two leaders serve at once. Raft rules this out, unless an
+//! operator has replaced a majority by force and the old one still runs. So it counts as harm to
+//! the cluster, and not as a violated invariant.
 
 use super::Cluster;
 use crate::base::ids::{RegionId, StoreId};
@@ -13,14 +14,20 @@ impl Cluster {
         self.ctx.checker.split_brain.iter().copied()
     }
 
-    /// Records a split brain of a Region whose leader or members have just changed.
+    /// Emits an event if a Region, whose leader or members have just changed, has a split brain.
     pub(super) fn check_split_brain(&mut self, region: RegionId) {
-        let Some([one, rival]) = self.rival_leaders(region) else { return };
-        let (store, other, rival) = (one.store(), rival.store(), rival.region_id());
+        let Some([leader, rival]) = self.rival_leaders(region) else { return };
+        let store = leader.store();
+        let other = rival.store();
+        let rival_region = rival.region_id();
+
+        // Report each pair only once.
         let checker = &mut self.ctx.checker;
-        if checker.split_brain.contains(&rival) || !checker.split_brain.insert(region) {
+        if checker.split_brain.contains(&rival_region) || !checker.split_brain.insert(region) {
             return;
         }
+
+        // The causes are the starts of both stores, and the forced change of members.
         let events = &self.ctx.events;
         let forced = checker.edit_of(region).or(events.latest(Subject::Recovery));
         let started = [store, other].map(|store| events.latest(Subject::Process(store)));
@@ -28,21 +35,25 @@ impl Cluster {
         self.ctx.emit(EventKind::SplitBrain { region, store, other }, causes);
     }
 
+    /// A leader of `region` and another leader for some of its keys, whose majorities have no store
+    /// in common.
     fn rival_leaders(&self, region: RegionId) -> Option<[&PeerFsm; 2]> {
-        self.stores().filter_map(|store| store.peer(region)).find_map(|one| {
-            let own = self.majority_of(one)?;
-            let is_apart = |stores: Vec<StoreId>| stores.iter().all(|store| !own.contains(store));
-            let elsewhere = self.stores().filter(|store| !own.contains(&store.id()));
+        self.stores().filter_map(|store| store.peer(region)).find_map(|leader| {
+            let majority = self.majority_of(leader)?;
+            let is_disjoint =
+                |stores: Vec<StoreId>| stores.iter().all(|store| !majority.contains(store));
+            let elsewhere = self.stores().filter(|store| !majority.contains(&store.id()));
             let rival = elsewhere.flat_map(Store::peers).find(|rival| {
                 rival.is_leader()
-                    && rival.region().overlaps(one.region())
-                    && self.majority_of(rival).is_some_and(is_apart)
+                    && rival.region().overlaps(leader.region())
+                    && self.majority_of(rival).is_some_and(is_disjoint)
             })?;
-            Some([one, rival])
+            Some([leader, rival])
         })
     }
 
-    /// The stores that follow a leader, if they are a majority of the members that it knows.
+    /// The stores that follow `leader`. `None` unless it leads, and they are a majority of the
+    /// members that it knows.
     fn majority_of(&self, leader: &PeerFsm) -> Option<Vec<StoreId>> {
         let follows = |store: &StoreId| {
             let peer = self.store(*store).and_then(|store| store.peer(leader.region_id()));

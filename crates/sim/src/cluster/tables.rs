@@ -1,6 +1,6 @@
-//! Tables that come, go and are split; and TiDB's garbage collection, which ends what is left of
-//! those that went. TiDB: `pkg/ddl/table.go`, `split_region.go`, `pkg/executor/split.go`,
-//! `pkg/store/gcworker/gc_worker.go`.
+//! SQL statements that create, drop, split and place tables, and TiDB's garbage collection, which
+//! deletes the data of dropped tables. TiDB: `pkg/ddl/table.go`, `split_region.go`,
+//! `pkg/executor/split.go`, `pkg/store/gcworker/gc_worker.go`.
 
 use crate::base::sorted::{Order, SortedMap};
 
@@ -10,19 +10,20 @@ use crate::base::region::Key;
 use crate::base::store::{Engine, StoreState};
 use crate::proto::command::TableCommand;
 use crate::proto::event::{EventKind, Subject};
+use crate::proto::policy::PlacementPolicy;
 use crate::proto::refusal::{Refusal, TableFault};
 use crate::tidb::ddl::{GC_INTERVAL_MS, GC_LIFE_TIME_MS};
 use crate::tidb::{DroppedTable, SYSTEM_SCHEMAS};
 use crate::tikv::raftstore::{PeerFsm, Store, has_quorum_without};
 use crate::world::event_queue::Scheduled;
 
-/// How long TiDB asks for a split. client-go: `splitRegionBackoff`.
+/// How long TiDB keeps retrying a split. client-go: `splitRegionBackoff`.
 const SPLIT_PATIENCE_MS: u64 = 20 * SECOND;
-/// How long it waits between its tries, in the end. client-go: `BoRegionMiss`.
+/// The longest backoff between two of these retries. client-go: `BoRegionMiss`.
 const SPLIT_WAIT_MS: u64 = 500;
 
 impl Cluster {
-    /// Whether a statement about a table would be carried out. TiDB looks names up in its schema
+    /// Checks whether TiDB would accept a statement. It looks names up in its schema
     /// cache before it makes a DDL job. TiDB: `pkg/ddl/executor.go:{CreateTable, dropTableObject,
     /// CreatePlacementPolicyWithInfo, AlterPlacementPolicy, DropPlacementPolicy}`.
     pub(super) fn check_table_command(&self, command: &TableCommand) -> Result<(), Refusal> {
@@ -30,9 +31,11 @@ impl Cluster {
             TableCommand::Use(name) => {
                 let is_known =
                     self.tidb.has_schema(name) || SYSTEM_SCHEMAS.contains(&name.as_str());
-                return is_known
-                    .then_some(())
-                    .ok_or(TableFault::UnknownSchema(name.clone()).into());
+                if !is_known {
+                    return Err(TableFault::UnknownSchema(name.clone()).into());
+                }
+                // `USE` changes nothing, so it works without PD.
+                return Ok(());
             }
             TableCommand::Create { table, if_not_exists } => {
                 let schema = table.split('.').next().unwrap_or_default();
@@ -61,13 +64,13 @@ impl Cluster {
                 match self.tidb.policy(&policy.name) {
                     Some(_) if *if_not_exists => {}
                     Some(_) => return Err(TableFault::PolicyExists(policy.name.clone()).into()),
-                    None => drop(policy.rules(TableId(0), None).map_err(TableFault::Policy)?),
+                    None => check_policy_options(policy)?,
                 }
             }
-            // TiDB reads IF EXISTS here, and refuses an unknown policy all the same.
+            // TiDB parses IF EXISTS here, but still refuses an unknown policy.
             TableCommand::AlterPolicy { policy, .. } => {
                 self.check_policy(&policy.name)?;
-                policy.rules(TableId(0), None).map_err(TableFault::Policy)?;
+                check_policy_options(policy)?;
             }
             TableCommand::DropPolicy { name, if_exists } => {
                 if !if_exists {
@@ -79,7 +82,9 @@ impl Cluster {
             }
             TableCommand::Place { table, policy } => {
                 self.table(table)?;
-                policy.as_ref().map_or(Ok(()), |policy| self.check_policy(policy))?;
+                if let Some(policy) = policy {
+                    self.check_policy(policy)?;
+                }
             }
         }
         self.check_pd_for_tidb()
@@ -90,14 +95,14 @@ impl Cluster {
         self.tidb.policy(name).map(drop).ok_or_else(unknown)
     }
 
-    /// Has PD place a table as its policy says.
+    /// Gives PD the rules of a table's placement policy. Without a policy, deletes them.
     fn place(&mut self, table: TableId, policy: Option<&str>, cause: EventId) {
         let policy = policy.and_then(|name| self.tidb.policy(name));
         let rules = policy.map(|policy| policy.rules(table, Some(cause)).expect("it was checked"));
         self.pd.set_policy(self.ctx.now, table, rules.unwrap_or_default(), cause);
     }
 
-    /// Carries out a statement that was checked. `cause` is its event.
+    /// Executes a statement that has passed its check. `cause` is the statement's event.
     pub(super) fn carry_out_table_command(&mut self, command: &TableCommand, cause: EventId) {
         match command {
             TableCommand::Create { table, .. } => {
@@ -110,9 +115,9 @@ impl Cluster {
                     self.drop_table(table, cause);
                 }
             }
-            TableCommand::Split { table, at } => {
+            TableCommand::Split { table, at: points } => {
                 let table = self.table(table).expect("the command was checked");
-                let regions = self.ask_splits(at.keys(table), cause, self.split_until());
+                let regions = self.ask_splits(points.keys(table), cause, self.split_until());
                 self.ctx.emit(EventKind::TableSplit { table, regions }, [cause]);
             }
             TableCommand::Use(name) => self.tidb.select_schema(name),
@@ -138,7 +143,7 @@ impl Cluster {
         }
     }
 
-    /// TiDB gives a new table a region of its own, as far as it can: `split-table` is on.
+    /// Creates a table, and tries to give it a Region of its own, since `split-table` is on.
     /// TiDB: `pkg/ddl/executor.go:preSplitAndScatter`.
     fn create_table(&mut self, name: &str, cause: EventId) {
         let table = self.tidb.create(name);
@@ -151,46 +156,54 @@ impl Cluster {
         self.ctx.now.after(SPLIT_PATIENCE_MS)
     }
 
+    /// Drops a table. Its keys and rules stay until the garbage collection.
     fn drop_table(&mut self, table: TableId, cause: EventId) {
         let name = self.tidb.drop_table(table, self.ctx.now);
         self.clients.drop_table(table);
         self.ctx.emit(EventKind::TableDropped { table, name }, [cause]);
-        if let [_] = self.tidb.dropped() {
+        // If other dropped tables are waiting, the collection is already scheduled.
+        if self.tidb.dropped().len() == 1 {
             self.arm_gc();
         }
     }
 
-    /// Has regions split at keys, ascending, and returns how many splits their leaders take on.
-    /// TiDB asks the leaders themselves, and asks again, up to a moment, for the keys at which no
-    /// region begins yet: a leader may be missing, or another split of the same region came first,
-    /// so that TiKV answers EpochNotMatch. client-go: `split_region.go:splitBatchRegionsReq`.
+    /// Asks Region leaders to split at `keys`, which are ascending, and returns how many splits
+    /// they accept. TiDB retries up to the time `until`, as long as no Region begins at a key: a
+    /// leader may be missing, or answer EpochNotMatch because another split came first.
+    /// client-go: `split_region.go:splitBatchRegionsReq`.
     pub(super) fn ask_splits(&mut self, keys: Vec<Key>, cause: EventId, until: Millis) -> u64 {
+        // Group the keys by Region, leaving out those at which a Region already begins.
         let mut by_region: SortedMap<RegionId, Vec<Key>> = SortedMap::new();
-        let mut left = Vec::new();
+        let mut unfinished = Vec::new();
         let unbounded = Key::default();
         for key in keys {
-            let found = self.pd.regions_in(&key, &unbounded).next();
-            match found.filter(|info| info.region.contains(&key)) {
+            let first_region = self.pd.regions_in(&key, &unbounded).next();
+            match first_region.filter(|info| info.region.contains(&key)) {
                 Some(info) if info.region.start == key => {}
                 Some(info) => by_region.entry(info.region.id).or_default().push(key),
-                None => left.push(key),
+                None => unfinished.push(key),
             }
         }
+
         let mut splits = 0;
         for (region, keys) in by_region {
             if self.ask_split_of(region, &keys, cause) {
                 splits += keys.len() as u64;
             }
-            left.extend(keys);
+            // An accepted split can still fail, so its keys are checked again too.
+            unfinished.extend(keys);
         }
-        if !left.is_empty() && self.ctx.now < until {
-            left.order();
-            self.ctx.schedule(SPLIT_WAIT_MS, Scheduled::SplitAgain { keys: left, cause, until });
+
+        if !unfinished.is_empty() && self.ctx.now < until {
+            unfinished.order();
+            self.ctx
+                .schedule(SPLIT_WAIT_MS, Scheduled::SplitAgain { keys: unfinished, cause, until });
         }
         splits
     }
 
-    /// The next try. While scheduling is halted PD refuses the ids of a split, as it has said once.
+    /// Retries splits. While scheduling is halted it only waits, because PD would again refuse to
+    /// allocate their IDs.
     pub(super) fn ask_splits_again(&mut self, keys: Vec<Key>, cause: EventId, until: Millis) {
         if !self.pd.is_scheduling_halted() {
             self.ask_splits(keys, cause, until);
@@ -199,49 +212,50 @@ impl Cluster {
         }
     }
 
-    /// Asks the leader of a region to split it. Returns whether it does.
+    /// Asks the leader of a Region to split it at `keys`. Returns whether the leader accepts.
     fn ask_split_of(&mut self, region: RegionId, keys: &[Key], cause: EventId) -> bool {
         let Some(leader) = self.able_leader(region) else { return false };
-        let mut is_asked = false;
+        let mut is_accepted = false;
         self.at_store(leader, |store, ctx| {
             store.with_peer(region, ctx, |peer, ctx, out| {
-                is_asked = peer.ask_split(keys.to_vec(), Some(cause), ctx, out);
+                is_accepted = peer.ask_split(keys.to_vec(), Some(cause), ctx, out);
             });
         });
-        is_asked
+        is_accepted
     }
 
-    /// The store that leads a region, if what it proposes is committed soon.
+    /// The store of a Region's leader, if that leader can commit: it runs and reaches a majority.
     pub fn able_leader(&self, region: RegionId) -> Option<StoreId> {
         let leader = self.leader_of(region)?;
-        let (store, silent) = (leader.store(), self.silent_members(leader));
-        let is_able = has_quorum_without(leader.region(), &silent) && !silent.contains(&store);
-        is_able.then_some(store)
+        let silent = self.silent_members(leader);
+        let can_commit =
+            has_quorum_without(leader.region(), &silent) && !silent.contains(&leader.store());
+        can_commit.then_some(leader.store())
     }
 
-    /// The stores of a leader's members that acknowledge nothing that it sends.
+    /// The stores of the members that cannot answer `leader`: stopped, cut off or stalled.
     pub(super) fn silent_members(&self, leader: &PeerFsm) -> Vec<StoreId> {
         let store = leader.store();
         let is_silent = |other: &StoreId| {
-            let runs = self.stores.get(other).is_some_and(Store::is_running);
-            let is_heard = *other == store || self.ctx.network.carries(store, *other);
-            !runs || !is_heard || self.ctx.machines.is_stalled(*other)
+            let is_running = self.stores.get(other).is_some_and(Store::is_running);
+            let is_connected = *other == store || self.ctx.network.carries(store, *other);
+            !is_running || !is_connected || self.ctx.machines.is_stalled(*other)
         };
         leader.region().peers.iter().map(|peer| peer.store).filter(is_silent).collect()
     }
 
-    /// Schedules the next garbage collection: they come at full intervals.
+    /// Schedules the next garbage collection, at the next multiple of its interval.
     fn arm_gc(&mut self) {
-        let passed = self.ctx.now.0 % GC_INTERVAL_MS;
-        self.ctx.schedule(GC_INTERVAL_MS - passed, Scheduled::TidbGc);
+        let since_last_ms = self.ctx.now.0 % GC_INTERVAL_MS;
+        self.ctx.schedule(GC_INTERVAL_MS - since_last_ms, Scheduled::TidbGc);
     }
 
-    /// Deletes the keys and rules of the tables that were dropped long enough ago. Every TiKV store
-    /// has to answer, or all of it is left to the next time. TiDB: `gc_worker.go:deleteRanges`.
+    /// Deletes the keys and rules of the tables that were dropped long enough ago. Unless every
+    /// TiKV store answers, all of it is postponed. TiDB: `gc_worker.go:deleteRanges`.
     pub(super) fn collect_garbage(&mut self) {
-        let by = Millis(self.ctx.now.0.saturating_sub(GC_LIFE_TIME_MS));
+        let safe_point = Millis(self.ctx.now.0.saturating_sub(GC_LIFE_TIME_MS));
         if self.pd.is_serving() && self.every_tikv_answers() {
-            for dropped in self.tidb.take_dropped(by) {
+            for dropped in self.tidb.take_dropped(safe_point) {
                 self.destroy_table(&dropped);
             }
             self.arm_pd();
@@ -251,28 +265,36 @@ impl Cluster {
         }
     }
 
+    /// Whether every TiKV store that is not a Tombstone runs, and is not stalled.
     fn every_tikv_answers(&self) -> bool {
         let records = self.pd.stores().values();
-        let mut asked = records.filter(|record| {
+        let mut tikv_stores = records.filter(|record| {
             record.meta.engine == Engine::TiKv && record.state != StoreState::Tombstone
         });
-        asked.all(|record| {
+        tikv_stores.all(|record| {
             let store = self.stores.get(&record.meta.id);
             let runs = store.is_some_and(Store::is_running);
             runs && !self.ctx.machines.is_stalled(record.meta.id)
         })
     }
 
+    /// Deletes a dropped table's rows on every TiKV store, and its placement rules in PD.
     fn destroy_table(&mut self, dropped: &DroppedTable) {
         let table = dropped.id;
         let tikv = |store: &&mut Store| store.meta().engine == Engine::TiKv;
         for store in self.stores.values_mut().filter(tikv) {
             store.destroy_table(table);
         }
+
         let dropped_at = self.ctx.events.latest(Subject::Table(table));
         let replicas = dropped.replica_count;
         let destroyed = self.ctx.emit(EventKind::TableDestroyed { table, replicas }, dropped_at);
         self.pd.set_tiflash_rule(self.ctx.now, table, 0, destroyed);
         self.place(table, None, destroyed);
     }
+}
+
+/// Checks that a policy's options can be turned into placement rules, whatever the table.
+fn check_policy_options(policy: &PlacementPolicy) -> Result<(), TableFault> {
+    policy.rules(TableId(0), None).map(drop).map_err(TableFault::Policy)
 }

@@ -18,12 +18,14 @@ impl Cluster {
         self.ctx.checker.edit_of(region).is_some()
     }
 
-    pub(super) fn remove_fail_stores(&mut self, asked: &RemoveFailStores, cause: EventId) {
-        let store = self.stores.get_mut(&asked.store).expect("the command was checked");
-        let changed = store.remove_fail_stores(asked);
+    /// Executes `remove-fail-stores`: peers on a stopped store drop their members on failed stores.
+    pub(super) fn remove_fail_stores(&mut self, request: &RemoveFailStores, cause: EventId) {
+        let store = self.stores.get_mut(&request.store).expect("the command was checked");
+        let changed = store.remove_fail_stores(request);
         changed.iter().for_each(|region| self.ctx.checker.on_edited(*region, cause));
-        // PD is not told, but no advice may start these stores again.
-        let failed = asked.failed.iter().filter_map(|id| self.stores.get(id));
+
+        // PD is not told. Mark the failed stores as replaced, so that no advice restarts them.
+        let failed = request.failed.iter().filter_map(|id| self.stores.get(id));
         for store in failed.filter(|store| !store.is_running()) {
             if changed.iter().any(|region| store.has_peer_on_disk(*region)) {
                 self.ctx.checker.on_replaced(store.id());
@@ -38,7 +40,7 @@ impl Cluster {
         store: StoreId,
         lost: RegionId,
     ) -> Result<Region, Refusal> {
-        let refused = |fault| Refusal::Disk { store, fault };
+        let refused = |error| Refusal::Disk { store, fault: error };
         let disk = self.open_disk(store)?;
         let lost = self.region_at_pd(lost)?.ok_or(refused(DiskFault::NothingToRecreate(lost)))?;
         let id = self.pd.next_store_id().0;
@@ -48,15 +50,18 @@ impl Cluster {
             peers: vec![Peer { id: PeerId(id + 1), store, role: PeerRole::Voter }],
             ..Region::clone(lost)
         };
-        match disk.regions_here().find(|here| here.overlaps(&new)) {
-            Some(here) if (&here.start, &here.end) == (&new.start, &new.end) => {
+
+        match disk.regions_here().find(|existing| existing.overlaps(&new)) {
+            Some(existing) if (&existing.start, &existing.end) == (&new.start, &new.end) => {
                 Err(refused(DiskFault::StillExists(new.id)))
             }
-            Some(here) => Err(refused(DiskFault::Overlap(here.id))),
+            Some(existing) => Err(refused(DiskFault::Overlap(existing.id))),
             None => Ok(new),
         }
     }
 
+    /// Executes `recreate-region`: writes an empty Region with one peer on `store`, in place of the
+    /// Region `lost`.
     pub(super) fn recreate_region(&mut self, store: StoreId, lost: RegionId, cause: EventId) {
         let new = Arc::new(self.recreated_region(store, lost).expect("the command was checked"));
         let peer = new.peers[0].id;
@@ -64,7 +69,9 @@ impl Cluster {
         let disk = self.stores.get_mut(&store).expect("the command was checked");
         disk.place_peer(new.clone(), peer, 1);
         self.ctx.checker.on_epoch(new.id, store, peer, new.epoch);
-        // tikv-ctl does not ask whether other stores still have these keys.
+
+        // tikv-ctl does not check whether other stores still have these keys, so Regions may now
+        // overlap.
         let everywhere = self.stores.values().flat_map(Store::regions_here);
         for region in everywhere.filter(|old| !old.peers.is_empty() && old.overlaps(&new)) {
             self.ctx.checker.on_edited(region.id, cause);
@@ -73,6 +80,8 @@ impl Cluster {
         self.ctx.emit(EventKind::EmptyRegionCreated(new), [cause]);
     }
 
+    /// Checks `tikv-ctl tombstone`. Without `force`, PD must already have removed the store's peer
+    /// of each Region.
     pub(super) fn check_tombstone(
         &self,
         store: StoreId,
@@ -81,7 +90,7 @@ impl Cluster {
     ) -> Result<(), Refusal> {
         let refused = |fault| Err(Refusal::Disk { store, fault });
         let disk = self.open_disk(store)?;
-        let peer = |region: &Region| region.peer_on(store).map(|peer| peer.id);
+        let local_peer = |region: &Region| region.peer_on(store).map(|local_peer| local_peer.id);
         for &region in regions {
             let at_pd = if force { None } else { self.region_at_pd(region)? };
             match (disk.region_on_disk(region), at_pd) {
@@ -89,10 +98,10 @@ impl Cluster {
                 (None, _) if disk.tombstone_of(region).is_none() => {
                     return refused(DiskFault::NoLocalState { region, force });
                 }
-                (Some(here), Some(at_pd)) if at_pd.epoch.conf_ver <= here.epoch.conf_ver => {
+                (Some(on_disk), Some(at_pd)) if at_pd.epoch.conf_ver <= on_disk.epoch.conf_ver => {
                     return refused(DiskFault::SameMembers(region));
                 }
-                (Some(here), Some(at_pd)) if peer(at_pd) == peer(here) => {
+                (Some(on_disk), Some(at_pd)) if local_peer(at_pd) == local_peer(on_disk) => {
                     return refused(DiskFault::StillMember(region));
                 }
                 _ => {}
@@ -101,6 +110,7 @@ impl Cluster {
         Ok(())
     }
 
+    /// Executes `tikv-ctl tombstone`: marks the store's peers of `regions` as destroyed.
     pub(super) fn tombstone(
         &mut self,
         store: StoreId,
@@ -110,7 +120,7 @@ impl Cluster {
     ) {
         let disk = self.stores.get_mut(&store).expect("the command was checked");
         for &region in regions {
-            let at_pd = self.pd.region(region).filter(|_| !force);
+            let at_pd = if force { None } else { self.pd.region(region) };
             disk.set_tombstone(region, at_pd.map(|info| info.region.clone()));
             if force {
                 self.ctx.checker.on_edited(region, cause);
@@ -118,6 +128,7 @@ impl Cluster {
         }
     }
 
+    /// The store whose disk `tikv-ctl` opens. It must be stopped, and have its data.
     fn open_disk(&self, id: StoreId) -> Result<&Store, Refusal> {
         let store = self.known(id)?;
         if let Some(by) = store.replaced_by() {
@@ -131,6 +142,7 @@ impl Cluster {
         }
     }
 
+    /// PD's copy of a Region, if it has one. Fails if PD does not answer.
     fn region_at_pd(&self, region: RegionId) -> Result<Option<&Arc<Region>>, Refusal> {
         match self.pd.silence() {
             Some(fault) => Err(Refusal::Pd(fault)),

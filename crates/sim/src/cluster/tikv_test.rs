@@ -1,4 +1,5 @@
-//! What TiKV's own tests do to a cluster and no operator can.
+//! The `tikv-test` commands. They do what TiKV's own integration tests do to a cluster, and what no
+//! operator can.
 
 use super::Cluster;
 use crate::base::ids::{EventId, RegionId, StoreId};
@@ -10,7 +11,7 @@ use crate::world::event_queue::Scheduled;
 use crate::world::network::LATENCY_TO_PD;
 
 impl Cluster {
-    /// Whether it can be done now.
+    /// Checks that the stores and the leader that a test action needs are there.
     pub(super) fn check_tikv_test(&self, action: &TikvTest) -> Result<(), Refusal> {
         match action {
             TikvTest::HandPlan { store, .. } => self.pd.check_hand_plan(*store),
@@ -29,7 +30,7 @@ impl Cluster {
         }
     }
 
-    /// Does what was checked.
+    /// Executes a test action that has passed its check. `cause` is the command's event.
     pub(super) fn do_tikv_test(&mut self, action: &TikvTest, cause: EventId) {
         match action {
             TikvTest::HandPlan { store, plan } => {
@@ -45,7 +46,7 @@ impl Cluster {
                 let store = self.leading_store(*region);
                 self.at_store(store, |store, ctx| store.with_peer(*region, ctx, PeerFsm::put));
             }
-            // A read leaves nothing behind.
+            // A read changes nothing.
             TikvTest::Request {
                 request: ClientRequest::Get | ClientRequest::ReadIndex, ..
             } => {}
@@ -62,7 +63,8 @@ impl Cluster {
         self.leader_of(region).expect("the command was checked").store()
     }
 
-    /// A leader has to be there, and each store has to take at most one peer.
+    /// Checks a change of members: the Region needs a leader, a store can have only one of its
+    /// peers, and only an existing peer can be removed.
     fn check_change(&self, region: RegionId, changes: &[PeerChange]) -> Result<(), Refusal> {
         let leader = self.leader_of(region).ok_or(Refusal::NoLeader(region))?;
         for change in changes {
@@ -82,15 +84,16 @@ impl Cluster {
         Ok(())
     }
 
-    /// The leader may still refuse, as it may what PD asks for.
+    /// Sends a change of members to the Region's leader as if it came from PD. The leader may still
+    /// refuse it.
     fn change_peers(&mut self, region: RegionId, changes: &[PeerChange], cause: EventId) {
         let leader = self.leader_of(region).expect("the command was checked");
         let step = match changes {
             [change] => ScheduleStep::ChangePeer(*change),
             [] | [_, ..] => ScheduleStep::ChangePeerV2(changes.to_vec()),
         };
-        let (epoch, target) = (leader.region().epoch, leader.me());
-        let order = Schedule { region, epoch, target, step, cause };
-        self.ctx.schedule(LATENCY_TO_PD, Scheduled::Schedule(Box::new(order)));
+        let epoch = leader.region().epoch;
+        let request = Schedule { region, epoch, target: leader.me(), step, cause };
+        self.ctx.schedule(LATENCY_TO_PD, Scheduled::Schedule(Box::new(request)));
     }
 }

@@ -1,7 +1,8 @@
-//! The facts that the rules read. `None` and `Unknown` mean that nobody gave a fact.
+//! The facts that the health rules read. They come from the simulation, or from the files of a real
+//! cluster. `None` and `Unknown` mean that the input did not contain a fact.
 //!
-//! Files show what PD believes. The simulation also knows what PD has not noticed yet, such as a
-//! process that has just stopped.
+//! Files only show PD's view. The simulation also knows facts that PD has not noticed yet, such as
+//! a process that has just stopped.
 
 use std::borrow::Cow;
 
@@ -21,19 +22,19 @@ use crate::proto::fault::Node;
 pub struct Facts<'a> {
     /// The behavior of the cluster's release.
     pub knobs: Option<Knobs>,
-    /// The present, in milliseconds since the Unix epoch. Only logs are compared with it.
+    /// The current time, in milliseconds since the Unix epoch. Only logs are compared with it.
     pub now_ms: Option<u64>,
     pub is_pd_serving: Option<bool>,
-    /// Whether PD is silent only because its leader changes in good order, which stops no client.
+    /// Whether PD is not serving only because of an orderly leader change, which stops no client.
     pub is_pd_handing_over: bool,
-    /// How many of PD's own members are up, and how many there are.
+    /// The number of PD members that are up, and the total number.
     pub pd_members: Option<(usize, usize)>,
     /// Whether PD is known to have a leader although its members may be miscounted. TiUP also
     /// lists nodes that have never joined.
     pub has_pd_leader: bool,
     /// Whether PD's leader may be so new that its answers lack stores and Regions.
     pub is_pd_new: bool,
-    /// The stores. PD has no record in service of one that is not listed, unless none is.
+    /// The stores. Unless this is empty, an unlisted store is a Tombstone or unknown to PD.
     pub stores: SortedMap<StoreId, StoreFacts<'a>>,
     /// Whether it is certain which stores there are, which are alive, and which of them vote.
     pub knows_stores: bool,
@@ -43,29 +44,29 @@ pub struct Facts<'a> {
     pub node_states: SortedSet<StoreStatus>,
     /// The Regions in the order of their keys, then those without a range.
     pub regions: Vec<RegionFacts<'a>>,
-    /// Whether no Region is missing, and each comes with its down and pending peers.
+    /// Whether the Region list is complete, and includes down and pending peers.
     pub knows_regions: bool,
-    /// Whether PD's list of Regions was read whole, and yet leaves keys out.
+    /// Whether PD's Region list was read completely, and yet does not cover all keys.
     pub has_only_gaps: bool,
-    /// The peers of which there is something to say.
+    /// The peers whose facts differ from the default.
     pub peers: SortedMap<PeerId, PeerFacts>,
     /// The tables and partitions in the order of their keys.
     pub tables: Vec<TableFacts>,
-    /// The ranges of keys that hold the definitions of these tables, one for each keyspace.
+    /// The key ranges that hold the definitions of these tables, one for each keyspace.
     pub definitions: Vec<(Key, Key)>,
     /// Whether a table without [`TableFacts::tiflash_replicas`] wants none.
     pub knows_tiflash: bool,
     /// PD's placement rules, or the likeliest ones.
     pub rules: Cow<'a, RuleSet>,
-    /// Whether [`Facts::rules`] are all of PD's own.
+    /// Whether [`Facts::rules`] are known to be PD's complete rules.
     pub knows_rules: bool,
     pub max_replicas: Option<u64>,
     /// Whether the setting `isolation-level` has a value, and the default rule has none.
     pub is_isolation_ignored: bool,
-    /// The settings that can hold PD back.
+    /// The settings that can stop PD from scheduling.
     pub scheduling: Scheduling,
     pub recovery: Option<RecoveryFacts>,
-    /// The links that carry nothing in at least one direction, each with its smaller end first.
+    /// The links that are cut in at least one direction, each with its smaller end first.
     pub cuts: SortedSet<(Node, Node)>,
     /// The address lookups that are known to fail now.
     pub lookups: Vec<Lookup>,
@@ -79,7 +80,7 @@ pub struct Facts<'a> {
 pub struct StoreFacts<'a> {
     /// Its ID, engine, address and labels.
     pub meta: &'a StoreMeta,
-    /// The release that it runs, as PD shows it. All stores of a simulated cluster behave alike.
+    /// Its release, as PD shows it. All stores of a simulated cluster run the same one.
     pub version: Option<&'a str>,
     /// Whether no rule can place a peer there, as on a TiFlash compute node.
     pub is_compute: bool,
@@ -94,8 +95,8 @@ pub struct StoreFacts<'a> {
     pub is_destroyed: bool,
     pub process: Option<Process>,
     pub space: Option<Space>,
-    /// Whether its disk is past `low-space-ratio`. Its [`Space`] can be enough all the same, since
-    /// PD makes an exception for a store with few Regions.
+    /// Whether its disk is past `low-space-ratio`. Its [`SpaceState`] can still be `Enough`,
+    /// because PD makes an exception for a store with few Regions.
     pub is_past_space_ratio: bool,
     /// PD's `region_count`. Only files give it.
     pub region_count: Option<u64>,
@@ -103,22 +104,24 @@ pub struct StoreFacts<'a> {
     pub slow_score: Option<u64>,
 }
 
+/// PD's record of a store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Record {
     /// The store's `state_name`.
     Status(StoreStatus),
-    /// There is none. Unless [`Facts::knows_tombstones`], it may also be a Tombstone.
+    /// PD lists no record. Unless [`Facts::knows_tombstones`], the store may also be a Tombstone.
     Missing,
     /// Its state was not given.
     Unknown,
 }
 
+/// The state of a store's process, which only the simulation knows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Process {
     Running,
     /// It replicates logs, and applies none.
     NotApplying,
-    /// It exists, and does nothing.
+    /// It is stalled, as after SIGSTOP.
     Paused,
     /// It was started, and has not reached PD yet.
     WaitingForPd,
@@ -126,9 +129,10 @@ pub enum Process {
     Stopped,
 }
 
+/// The free space on a store's disk, by its effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Space {
-    /// Nothing is held back for lack of it.
+    /// Neither PD nor TiKV restricts the store for lack of space.
     Enough,
     /// The disk is past `low-space-ratio`, so PD places no replica there.
     Low,
@@ -142,22 +146,23 @@ pub struct RegionFacts<'a> {
     pub region: &'a Region,
     pub has_range: bool,
     pub leader: Leader,
-    /// How PD's copy differs from the leader's. Files show only PD's.
+    /// How PD's copy differs from the leader's. Only the simulation knows both.
     pub in_pd: Option<InPd<'a>>,
     pub has_operator: bool,
     /// That operator, if the simulation has it. A real PD has many more kinds.
     pub operator: Option<OperatorName>,
 }
 
+/// The leader of a Region, as far as it is known.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Leader {
     Elected(StoreId),
-    /// A peer leads by order of unsafe recovery, and accepts no writes.
+    /// A force leader of unsafe recovery, which accepts no writes.
     Forced,
     None,
     /// The peer on this store sent the last heartbeat. It may have died since.
     Reported(StoreId),
-    /// PD has had no heartbeat of the Region since it loaded it from its storage.
+    /// PD has had no heartbeat since it loaded the Region from its storage.
     Unreported,
     /// The leader was not given.
     Unknown,
@@ -168,7 +173,7 @@ pub enum Leader {
 pub enum InPd<'a> {
     /// PD has had no heartbeat of it.
     Unreported,
-    /// PD takes its heartbeats for stale, because of this Region that no store has any more.
+    /// PD rejects its heartbeats as stale, because of this Region, which no store has any more.
     RefusedFor(RegionId),
     /// PD has another epoch, or other members.
     Outdated(&'a RegionEpoch),
@@ -178,7 +183,7 @@ pub enum InPd<'a> {
 pub struct PeerFacts {
     /// For how many seconds its leader has not heard from it; 0 if only "down" was given.
     pub down_s: Option<u64>,
-    /// Whether only a snapshot can help it.
+    /// Whether it is so far behind that it needs a snapshot.
     pub is_pending: bool,
     /// Whether it votes and keeps the log, but no data.
     pub is_witness: bool,
@@ -186,7 +191,7 @@ pub struct PeerFacts {
     pub is_empty: bool,
     /// Whether its store is known to run without it.
     pub is_absent: bool,
-    /// Whether its store is known to have destroyed it, and so refuses its ID for good.
+    /// Whether its store is known to have destroyed it, and so refuses its ID permanently.
     pub is_destroyed: bool,
     /// Whether a finding puts it in doubt, so that no command may rely on it. No rule reads this.
     pub is_in_doubt: bool,
@@ -205,7 +210,7 @@ pub struct TableFacts {
     pub is_tiflash_ready: Option<bool>,
 }
 
-/// The settings that can hold PD back.
+/// The settings that can stop PD from scheduling.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Scheduling {
     /// `leader-schedule-limit`.
@@ -218,7 +223,7 @@ pub struct Scheduling {
     pub is_halted: Option<bool>,
     /// Whether there is an evict-leader scheduler.
     pub evicts: Option<bool>,
-    /// The stores that it is known to take the leaders from.
+    /// The stores whose leaders that scheduler is known to evict.
     pub evicted: Vec<StoreId>,
 }
 
@@ -238,7 +243,7 @@ pub struct RecoveryFacts {
     pub affected: Vec<TableId>,
 }
 
-/// A store that does not get the address of another.
+/// A store's failing attempts to get the address of another store from PD.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Lookup {
     /// The store that asks.
@@ -250,7 +255,8 @@ pub struct Lookup {
 }
 
 impl Space {
-    /// The room on a disk that PD takes for low, or not. TiFlash keeps replicating on a full one.
+    /// Classifies a disk. `is_low` is PD's verdict on it. A TiFlash store never counts as `Full`,
+    /// because it keeps replicating on a full disk.
     pub fn of(disk: DiskSpace, engine: Engine, is_low: bool) -> Space {
         let is_full = disk.usage() != DiskUsage::Normal;
         match engine {
@@ -270,12 +276,12 @@ impl StoreFacts<'_> {
         }
     }
 
-    /// Whether PD has given the store up, or has no record of it.
+    /// Whether the store is a Tombstone, or PD has no record of it.
     pub fn is_removed(&self) -> bool {
         matches!(self.record, Record::Missing | Record::Status(StoreStatus::Tombstone))
     }
 
-    /// Whether PD counts on the store and does not hear from it.
+    /// Whether the store is still in service, but PD gets no heartbeats from it.
     pub fn is_silent(&self) -> bool {
         !self.is_removed() && self.is_heard == Some(false)
     }
@@ -290,12 +296,12 @@ impl StoreFacts<'_> {
         }
     }
 
-    /// Whether it has started so shortly before `now_ms` that PD may still show its peers as down.
-    /// A hibernating leader pings them only every five minutes, and reports within another.
-    /// TiKV: `fsm/peer.rs:on_check_peer_stale_state_tick`.
+    /// Whether the store started so shortly before `now_ms` that PD may still show its peers as
+    /// down. A hibernating leader pings them only every five minutes, and reports within another
+    /// minute. TiKV: `fsm/peer.rs:on_check_peer_stale_state_tick`.
     pub fn has_just_started(&self, now_ms: Option<u64>) -> bool {
-        let times = now_ms.zip(self.started_ms);
-        times.is_some_and(|(now, started)| now.saturating_sub(started) <= 6 * MINUTE)
+        let (Some(now), Some(started)) = (now_ms, self.started_ms) else { return false };
+        now.saturating_sub(started) <= 6 * MINUTE
     }
 
     /// Whether it runs, and PD shows it as Up.
@@ -317,13 +323,15 @@ impl TableFacts {
         }
     }
 
-    /// Whether a Region has some of its rows. Indexes have no TiFlash replica.
+    /// Whether a Region holds some of the table's rows. Indexes do not count: they have no TiFlash
+    /// replica.
     pub fn has_rows_in(&self, region: &Region) -> bool {
         region.start < self.end && (region.end.is_empty() || self.rows < region.end)
     }
 }
 
 impl<'a> Facts<'a> {
+    /// PD's record of a store. `Unknown` if the input lists no stores at all.
     pub fn record(&self, store: StoreId) -> Record {
         match self.stores.get(&store) {
             Some(store) => store.record,
@@ -332,11 +340,12 @@ impl<'a> Facts<'a> {
         }
     }
 
-    /// Whether the peers on any store run.
+    /// Whether a store runs. An unlisted store does not; `None` if that is not known.
     pub fn runs(&self, store: StoreId) -> Option<bool> {
         match self.stores.get(&store) {
             Some(store) => store.runs(),
-            None => (!self.stores.is_empty()).then_some(false),
+            None if self.stores.is_empty() => None,
+            None => Some(false),
         }
     }
 
@@ -349,11 +358,13 @@ impl<'a> Facts<'a> {
         self.peers.get(&peer).copied().unwrap_or_default()
     }
 
-    /// Whether a peer may take part in its Region: nothing that is known speaks against it.
+    /// Whether a peer may be able to answer its leader: no known fact rules that out.
     pub fn may_answer(&self, peer: Peer) -> bool {
         let facts = self.peer(peer.id);
-        // The simulation knows why a peer is down. In files, the leader's word has to do.
-        let knows_process = || self.stores.get(&peer.store).is_some_and(|it| it.process.is_some());
+        // Files only have the leader's list of down peers. Where the process is known, as in the
+        // simulation, it decides instead.
+        let knows_process =
+            || self.stores.get(&peer.store).is_some_and(|store| store.process.is_some());
         self.runs(peer.store) != Some(false)
             && !facts.is_absent
             && !facts.is_destroyed
@@ -371,18 +382,20 @@ impl<'a> Facts<'a> {
             && !facts.is_empty
     }
 
-    /// The tables of which a Region has a part. PD merges small tables into one Region.
+    /// The tables that overlap a Region. There can be several, because PD merges small tables.
     pub fn tables_of(&self, facts: &RegionFacts<'_>) -> &[TableFacts] {
         if !facts.has_range {
             return &[];
         }
         let Region { start, end, .. } = facts.region;
-        let from = &self.tables[self.tables.partition_point(|table| table.end <= *start)..];
-        // Most Regions lie in one table, where a second search would cost more than a step.
-        &from[..from.iter().take_while(|table| end.is_empty() || table.start < *end).count()]
+        let first = self.tables.partition_point(|table| table.end <= *start);
+        let rest = &self.tables[first..];
+        // Most Regions lie in one table, so a linear scan is cheaper than a second binary search.
+        let count = rest.iter().take_while(|table| end.is_empty() || table.start < *end).count();
+        &rest[..count]
     }
 
-    /// The tables with rows in a Region that are not known to want no TiFlash replica.
+    /// The tables with rows in a Region that want a TiFlash replica, or may want one.
     pub fn tiflash_tables_of<'s>(
         &'s self,
         facts: &'s RegionFacts<'_>,

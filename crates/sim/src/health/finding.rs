@@ -1,8 +1,9 @@
-//! Findings: the cases of one kind taken together, and the verdict that follows from them.
+//! Findings and the verdict on a cluster. The health rules report single *cases*, such as one down
+//! peer. A *finding* groups all cases with the same [`Code`].
 
 use std::collections::BTreeSet;
 
-use super::facts::Facts;
+use super::facts::{Facts, RegionFacts};
 use super::rules::{self, Case};
 use crate::base::ids::{RegionId, StoreId, TableId};
 use crate::base::region::PeerRole;
@@ -36,7 +37,7 @@ macro_rules! codes {
                 match self { $(Code::$code => concat!("means-", $name),)+ }
             }
 
-            /// How much such a finding weighs.
+            /// How serious a finding of this kind is.
             pub fn severity(self) -> Severity {
                 match self { $(Code::$code => Severity::$severity,)+ }
             }
@@ -61,7 +62,7 @@ codes! {
     NoLeader: "no-leader", Unavailable;
     /// Rows of a table belong to no Region.
     RowsWithoutRegion: "rows-without-region", Unavailable;
-    /// PD refuses the heartbeats of a Region because of a dead one from its storage.
+    /// PD rejects the heartbeats of a Region because of an obsolete Region in its storage.
     RegionRefused: "region-refused", Unavailable;
     /// Unsafe recovery has failed, and Regions still have members on the failed stores.
     RecoveryFailed: "recovery-failed", Degraded;
@@ -107,9 +108,9 @@ codes! {
     StoreSlow: "store-slow", Degraded;
     /// Running nodes cannot connect to each other.
     NetworkFault: "network-fault", Degraded;
-    /// A store takes a living one for a Tombstone, and no longer connects to it.
+    /// A store mistakes a live store for a Tombstone, and no longer connects to it.
     StoreBlacklisted: "store-blacklisted", Degraded;
-    /// A store asks PD for an address in vain, again and again.
+    /// A store keeps asking PD for an address, without success.
     AddressLookup: "address-lookup-fails", Degraded;
     /// A store cannot start because PD refuses it.
     StartRefused: "start-refused", Degraded;
@@ -121,7 +122,7 @@ codes! {
     LimitZero: "schedule-limit-zero", Degraded;
     /// An evict-leader scheduler keeps leaders off a store.
     EvictLeader: "evict-leader", Degraded;
-    /// A tool has printed an error. That is no fault in itself, and yet allows no all-clear.
+    /// A tool has printed an error. That is no fault in itself, but rules out an all-clear.
     ToolError: "tool-error", Note;
     /// PD is changing a Region, or has yet to hear of its change.
     OperatorRunning: "operator-running", Note;
@@ -151,7 +152,7 @@ codes! {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Severity {
-    /// It is worth knowing, and no fault.
+    /// Worth knowing, but not a fault.
     Note,
     /// It needs attention.
     Degraded,
@@ -188,6 +189,7 @@ pub enum Subject {
     Logs,
 }
 
+/// All cases with one code, and the stores, Regions and tables that they concern.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Observation {
     pub code: Code,
@@ -200,7 +202,7 @@ pub struct Observation {
     /// The working and the wanted voters of the Region with the fewest, for
     /// [`Code::FewReplicas`].
     pub voters: Option<(u64, u64)>,
-    /// The places of its evidence in [`Facts::sightings`].
+    /// The indices of its evidence in [`Facts::log_matches`].
     pub sightings: Vec<usize>,
 }
 
@@ -210,8 +212,8 @@ pub struct Diagnosis {
     pub health: Health,
     /// The findings in the order of their codes.
     pub findings: Vec<Observation>,
-    /// The subjects that were not checked, each with whether that alone forbids
-    /// [`Health::Healthy`].
+    /// The subjects that could not be checked, each with whether it is essential: an unchecked
+    /// essential subject rules out [`Health::Healthy`].
     pub unchecked: Vec<(Subject, bool)>,
 }
 
@@ -256,16 +258,17 @@ impl Subject {
 }
 
 impl Diagnosis {
-    /// Applies the rules, in time proportional to the number of peers.
+    /// Applies all health rules, in time proportional to the number of peers.
     pub fn of(cluster: &Facts<'_>) -> Diagnosis {
-        let mut groups: SortedMap<Code, Group> = SortedMap::new();
+        let mut builders: SortedMap<Code, Group> = SortedMap::new();
         rules::check(cluster, &mut |case| {
-            groups.entry(case.code).or_default().add(cluster, &case);
+            builders.entry(case.code).or_default().add(cluster, &case);
         });
         let findings: Vec<Observation> =
-            groups.into_iter().map(|(code, group)| group.finish(code)).collect();
+            builders.into_iter().map(|(code, builder)| builder.finish(code)).collect();
         let unchecked = unchecked(cluster);
-        // A log tells what happened, and not how the cluster is now.
+
+        // Logs alone show the past, so they allow no verdict on the cluster's current state.
         let is_only_logs = cluster.is_pd_serving.is_none()
             && cluster.pd_members.is_none()
             && findings.iter().all(|finding| finding.code != Code::PdNotBootstrapped)
@@ -285,7 +288,7 @@ impl Diagnosis {
     }
 }
 
-/// A finding while its cases arrive.
+/// Collects the cases of one finding.
 #[derive(Default)]
 struct Group {
     stores: BTreeSet<StoreId>,
@@ -298,17 +301,23 @@ struct Group {
 }
 
 impl Group {
+    /// Adds the store, table, log lines and Region of a case to the finding.
     fn add(&mut self, cluster: &Facts<'_>, case: &Case<'_>) {
         self.stores.extend(case.store);
         self.tables.extend(case.table);
+        // Keep the voter counts of the Region with the fewest working voters.
         self.voters = self.voters.into_iter().chain(case.voters).min();
-        if let Some((at, sighting)) = case.sighting {
-            self.sightings.push(at);
-            self.logged.extend(sighting.message.region());
+        if let Some((index, log_match)) = case.sighting {
+            self.sightings.push(index);
+            self.logged.extend(log_match.message.region());
         }
-        // The cases of one Region follow each other.
-        if let Some(facts) = case.region.filter(|it| self.regions.last() != Some(&it.region.id)) {
+
+        // The cases of one Region are consecutive, so checking the last one avoids duplicates.
+        if let Some(facts) = case.region
+            && self.regions.last() != Some(&facts.region.id)
+        {
             self.regions.push(facts.region.id);
+            // The cases about TiFlash replicas name their tables themselves.
             if !matches!(case.code, Code::DeadLearner | Code::TiflashMissing) {
                 self.tables.extend(cluster.tables_of(facts).iter().map(|table| table.id));
             }
@@ -316,6 +325,7 @@ impl Group {
     }
 
     fn finish(mut self, code: Code) -> Observation {
+        // Regions from log lines are listed only if the rules found none in PD's data.
         if self.regions.is_empty() {
             self.regions.extend(self.logged);
         }
@@ -333,31 +343,51 @@ impl Group {
 /// PD's default `max-replicas`. With fewer voters, a Region survives no failure.
 const USUAL_VOTERS: usize = 3;
 
+/// The subjects that the facts do not cover, each with whether it is essential: without an
+/// essential subject, the cluster cannot be called healthy.
 fn unchecked(cluster: &Facts<'_>) -> Vec<(Subject, bool)> {
     let stores = || cluster.stores.values().filter(|store| !store.is_removed());
-    let knows_stores = cluster.knows_stores && stores().all(|store| store.runs().is_some());
-    let has_tiflash = stores().any(|it| it.meta.engine == Engine::TiFlash && !it.is_compute);
-    // Few voters may be what was asked for, or what is left.
-    let may_lack_voters = || {
-        cluster.max_replicas.is_none()
-            && cluster.regions.iter().any(|facts| {
-                let voters = facts.region.peers.iter().filter(|it| it.role != PeerRole::Learner);
-                voters.count() < USUAL_VOTERS
-            })
-    };
+    let mut unchecked = Vec::new();
+
+    if !cluster.knows_stores || stores().any(|store| store.runs().is_none()) {
+        unchecked.push((Subject::Stores, true));
+    }
+    if !cluster.knows_regions {
+        unchecked.push((Subject::Regions, true));
+    }
+    if !cluster.knows_tiflash {
+        let has_tiflash =
+            stores().any(|store| store.meta.engine == Engine::TiFlash && !store.is_compute);
+        unchecked.push((Subject::Tiflash, has_tiflash));
+    }
+    if !cluster.knows_rules {
+        // Without `max-replicas`, few voters may be intended, or the result of a loss.
+        let has_few_voters = |facts: &RegionFacts<'_>| {
+            let voters = facts.region.peers.iter().filter(|peer| peer.role != PeerRole::Learner);
+            voters.count() < USUAL_VOTERS
+        };
+        let may_lack_voters =
+            cluster.max_replicas.is_none() && cluster.regions.iter().any(has_few_voters);
+        unchecked.push((Subject::Placement, may_lack_voters));
+    }
+
+    // The remaining subjects are never essential.
+    if cluster.stores.is_empty() || stores().any(|store| store.is_up() && store.space.is_none()) {
+        unchecked.push((Subject::Disks, false));
+    }
     let scheduling = &cluster.scheduling;
     let limits = [scheduling.leader_limit, scheduling.region_limit, scheduling.replica_limit];
-    let knows_disks = stores().all(|store| store.space.is_some() || !store.is_up());
-    let all = [
-        (!knows_stores).then_some((Subject::Stores, true)),
-        (!cluster.knows_regions).then_some((Subject::Regions, true)),
-        (!cluster.knows_tiflash).then_some((Subject::Tiflash, has_tiflash)),
-        (!cluster.knows_rules).then(|| (Subject::Placement, may_lack_voters())),
-        (!knows_disks || cluster.stores.is_empty()).then_some((Subject::Disks, false)),
-        limits.contains(&None).then_some((Subject::Limits, false)),
-        scheduling.evicts.is_none().then_some((Subject::Schedulers, false)),
-        cluster.pd_members.is_none().then_some((Subject::PdMembers, false)),
-        (!cluster.knows_logs).then_some((Subject::Logs, false)),
-    ];
-    all.into_iter().flatten().collect()
+    if limits.contains(&None) {
+        unchecked.push((Subject::Limits, false));
+    }
+    if scheduling.evicts.is_none() {
+        unchecked.push((Subject::Schedulers, false));
+    }
+    if cluster.pd_members.is_none() {
+        unchecked.push((Subject::PdMembers, false));
+    }
+    if !cluster.knows_logs {
+        unchecked.push((Subject::Logs, false));
+    }
+    unchecked
 }

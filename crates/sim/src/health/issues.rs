@@ -1,6 +1,8 @@
-//! The health check before a change of replicas: the cases of the rules that PD or a leader can
-//! report, within a scope. Proposed for tikv#18440, where such a change met members that were left
-//! over from a recovery.
+//! The health check before a change of replicas. It was proposed for tikv#18440, where such a
+//! change ran into members that an unsafe recovery had left behind.
+//!
+//! An *issue* is a fault found by the health rules that PD or a leader could report. The *scope* of
+//! a check is one table, Region or store.
 
 use super::facts::{Facts, RegionFacts};
 use super::rules::{self, Case};
@@ -9,55 +11,68 @@ use crate::base::sorted::Order;
 use crate::proto::health::{HealthIssue, Scope};
 
 impl Facts<'_> {
-    /// Everything that is wrong within `scope`: first what concerns the whole cluster, then Region
-    /// by Region in the order of their keys. Empty if it is healthy.
+    /// The issues within `scope`: first those of the whole cluster, then Region by Region in key
+    /// order. Empty if the scope is healthy.
     pub fn issues(&self, scope: Scope) -> Vec<HealthIssue> {
         self.issues_within(scope, &[])
     }
 
-    /// The same for a table with partitions, which have the rows under IDs of their own.
+    /// Like [`Facts::issues`], but a table's scope includes its `partitions`, whose rows are stored
+    /// under IDs of their own.
     pub fn issues_within(&self, scope: Scope, partitions: &[TableId]) -> Vec<HealthIssue> {
         if self.is_pd_serving == Some(false) {
             return vec![HealthIssue::PdSilent];
         }
-        let is_meant = |id: TableId| scope == Scope::Table(id) || partitions.contains(&id);
-        let covers = |facts: &RegionFacts<'_>| match scope {
+
+        let is_table_in_scope = |id: TableId| scope == Scope::Table(id) || partitions.contains(&id);
+        let is_region_in_scope = |facts: &RegionFacts<'_>| match scope {
             Scope::Table(_) => self
                 .tables_of(facts)
                 .iter()
-                .any(|it| it.has_rows_in(facts.region) && is_meant(it.id)),
+                .any(|table| table.has_rows_in(facts.region) && is_table_in_scope(table.id)),
             Scope::Region(region) => facts.region.id == region,
             Scope::Store(store) => facts.region.peer_on(store).is_some(),
         };
-        let has_members = |store: StoreId| {
-            self.regions.iter().any(|facts| covers(facts) && facts.region.peer_on(store).is_some())
+        let has_members_in_scope = |store: StoreId| {
+            let mut regions = self.regions.iter();
+            regions.any(|facts| is_region_in_scope(facts) && facts.region.peer_on(store).is_some())
         };
-        let (mut issues, mut lookup) = (Vec::new(), None);
+
+        let mut issues = Vec::new();
+        let mut first_failed_lookup = None;
         rules::check(self, &mut |case| {
             let Case { issue: Some(issue), region, table, .. } = case else { return };
-            let is_within = match (&issue, scope) {
+            let is_in_scope = match (&issue, scope) {
                 (HealthIssue::LookedUpInVain { store, .. }, _) => {
                     if scope == Scope::Store(*store) {
-                        lookup.get_or_insert(issue);
+                        first_failed_lookup.get_or_insert(issue);
                     }
                     return;
                 }
                 (_, Scope::Store(store)) if !issue.is_of(store) => false,
                 (HealthIssue::HeartbeatStale { .. }, Scope::Region(_)) => false,
-                (HealthIssue::RowsWithoutRegion, _) => table.is_some_and(is_meant),
-                (HealthIssue::DiskFull(store), _) => has_members(*store),
-                _ => region.is_none_or(covers),
+                (HealthIssue::RowsWithoutRegion, _) => table.is_some_and(is_table_in_scope),
+                (HealthIssue::DiskFull(store), _) => has_members_in_scope(*store),
+                _ => region.is_none_or(is_region_in_scope),
             };
-            issues.extend(is_within.then_some(issue));
+            if is_in_scope {
+                issues.push(issue);
+            }
         });
         issues.order_by_key(rank);
         issues.dedup();
-        // As long as something is wrong on a store, others have a reason to look it up. They are
-        // restarted one after the other, so only the first is named.
-        if issues.is_empty() { Vec::from_iter(lookup) } else { issues }
+
+        // While a store has other issues, looking up its address is expected. The stores that ask
+        // are restarted one at a time, so only the first is reported.
+        if issues.is_empty() {
+            issues.extend(first_failed_lookup);
+        }
+        issues
     }
 }
 
+/// The sort key of an issue. The issues of single Regions share the last rank, so that they stay in
+/// key order.
 fn rank(issue: &HealthIssue) -> u8 {
     match issue {
         HealthIssue::PdSilent | HealthIssue::RecoveryRuns(_) => 0,

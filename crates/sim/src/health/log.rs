@@ -7,7 +7,7 @@ use crate::base::ids::{RegionId, StoreId, TableId};
 pub enum Message {
     /// TiKV asked PD for a store's address, and PD has no record of that store.
     StoreNotFound(StoreId),
-    /// TiKV asked PD for a store's address, and takes the store for a Tombstone.
+    /// TiKV asked PD for a store's address, and concluded that the store is a Tombstone.
     StoreTombstone(StoreId),
     /// An address lookup failed with any other error.
     ResolveFailed(StoreId),
@@ -23,7 +23,7 @@ pub enum Message {
     RefusedAsTombstone,
     /// PD refused a starting store because another one has its address.
     DuplicateAddress,
-    /// The same, with the store that has the address.
+    /// Like `DuplicateAddress`, with the store that has the address.
     AddressHeld(StoreId),
     /// PD refused a starting store because its labels do not match `location-labels`.
     RefusedForLabels,
@@ -75,11 +75,12 @@ pub struct Sighting {
     pub last_ms: Option<u64>,
     /// The time of the file's last line.
     pub log_end_ms: Option<u64>,
-    /// What the lines name besides an ID, sorted: see [`Message`].
+    /// The details of the lines, sorted. Each [`LogMessage`] says what its details are.
     pub details: Vec<String>,
 }
 
 impl Message {
+    /// The store that the message names, if any.
     pub fn store(self) -> Option<StoreId> {
         match self {
             Message::StoreNotFound(store)
@@ -113,6 +114,7 @@ impl Message {
         }
     }
 
+    /// The Region that the message names, if any.
     pub fn region(self) -> Option<RegionId> {
         use Message::{DestroyedPeer, OperatorTimeout, SnapshotCanceled};
         let (DestroyedPeer(region) | SnapshotCanceled(region) | OperatorTimeout(region)) = self

@@ -1,13 +1,14 @@
-//! The one set of rules that judges a cluster, simulated or real.
+//! The health rules, which judge simulated and real clusters alike.
 //!
-//! [`Facts`] are what is known of a cluster at one moment. They come from the simulation
-//! ([`Cluster::facts`](crate::Cluster::facts)) or from an operator's files, and a fact that
-//! was not given is unknown in its type. The rules report each case that they find:
+//! [`Facts`] hold everything that is known of a cluster at one moment. They come from the
+//! simulation ([`Cluster::facts`](crate::Cluster::facts)) or from an operator's files, which may
+//! leave facts unknown. The rules report each fault that they find as a *case*. Start reading at
+//! `facts.rs`, then `rules/mod.rs`.
 //!
-//! - [`Diagnosis::of`] groups the cases into [`Observation`]s, and gives the [`Health`];
-//! - [`Facts::issues`] picks those that speak against changing a table's replicas;
-//! - [`recovery`] says what unsafe recovery would do, and what forbids it;
-//! - [`placement`] runs PD's rule checker on the facts, to see what PD repairs by itself.
+//! - [`Diagnosis::from_facts`] groups the cases into [`HealthFinding`]s, and gives the [`Health`];
+//! - [`Facts::issues`] picks the cases that make it unsafe to change a table's replicas;
+//! - [`recovery`] predicts the effect of unsafe recovery, and lists the reasons not to run it;
+//! - [`placement`] runs PD's rule checker on the facts, to predict what PD repairs by itself.
 
 mod finding;
 mod issues;

@@ -1,5 +1,5 @@
-//! What PD repairs by itself, found by running its rule checker on the facts. A silent store is
-//! taken for Down, which it becomes after `max-store-down-time`.
+//! Predicts what PD repairs by itself, by running its rule checker on the facts of a cluster. A
+//! store without heartbeats is treated as Down, which it becomes after `max-store-down-time`.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -15,21 +15,21 @@ pub use crate::pd::outlook::{Hindrance, Shortfall};
 use crate::pd::outlook::{NOW, Outlook};
 use crate::pd::stores::{StoreRecord, Weights};
 
-/// So many parts of a Region are checked if it reaches across the edges of rules.
+/// How many parts of a Region are checked at most, if it crosses the boundaries of rules.
 const MOST_PARTS: usize = 16;
 
 /// PD's rule checker for the facts of a cluster, or for a variation of them.
 pub struct Placement<'a> {
     cluster: &'a Facts<'a>,
     outlook: Outlook<'a>,
-    /// Regions with the same rules and the same members end alike, and there may be a million.
+    /// Regions with the same rules and members have the same outcome, and there may be a million.
     known: BTreeMap<Shape, Rc<Ending>>,
 }
 
 /// Where the Region's rules begin, and each member's store and role, and whether it is down.
 type Shape = (Key, Vec<(StoreId, PeerRole, bool)>);
 
-/// A Region after PD has done all that it can.
+/// The state of a Region after PD has repaired all that it can.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Ending {
     /// The rules that it does not meet.
@@ -39,78 +39,99 @@ pub struct Ending {
 }
 
 impl<'a> Placement<'a> {
-    pub fn new(cluster: &'a Facts<'a>, knobs: Knobs) -> Placement<'a> {
+    pub fn new(cluster: &'a Facts<'a>, behaviors: Knobs) -> Placement<'a> {
         let stores = cluster.stores.iter().filter_map(|(id, store)| Some((*id, record(store)?)));
-        let outlook = Outlook::new(knobs, stores.collect(), &cluster.rules);
+        let outlook = Outlook::new(behaviors, stores.collect(), &cluster.rules);
         Placement { cluster, outlook, known: BTreeMap::new() }
     }
 
-    /// How a Region ends, provided that it has a leader: one ending for each part with rules of its
-    /// own, into which PD splits it first.
+    /// Predicts the result of PD's repairs of a Region, provided that it has a leader. PD first
+    /// splits a Region at the boundaries of rules, so there is one outcome for each part.
     pub fn endings(&mut self, facts: &RegionFacts<'_>) -> Vec<Rc<Ending>> {
         let region = facts.region;
-        let mut edges = vec![region.start.clone()];
-        edges.extend(self.cluster.rules.edges_inside(region));
-        edges.push(region.end.clone());
-        let parts = if facts.has_range { MOST_PARTS } else { 1 };
-        edges.windows(2).take(parts).map(|part| self.ending(region, &part[0], &part[1])).collect()
+        let mut boundaries = vec![region.start.clone()];
+        boundaries.extend(self.cluster.rules.edges_inside(region));
+        boundaries.push(region.end.clone());
+        let max_parts = if facts.has_range { MOST_PARTS } else { 1 };
+        boundaries
+            .windows(2)
+            .take(max_parts)
+            .map(|part| self.ending(region, &part[0], &part[1]))
+            .collect()
     }
 
+    /// The outcome of PD's repairs for the part of `region` from `start` to `end`. It is cached by
+    /// the part's rules and members.
     fn ending(&mut self, region: &Region, start: &Key, end: &Key) -> Rc<Ending> {
-        let Placement { cluster, outlook, known } = self;
+        let Placement { cluster, outlook: checker, known: cache } = self;
         let is_down =
             |peer: &Peer| !cluster.may_answer(*peer) || cluster.peer(peer.id).down_s.is_some();
         let mut members: Vec<_> =
-            region.peers.iter().map(|it| (it.store, it.role, is_down(it))).collect();
+            region.peers.iter().map(|peer| (peer.store, peer.role, is_down(peer))).collect();
         members.order();
-        let shape = (cluster.rules.start_at(start).clone(), members);
-        let ending = known.entry(shape).or_insert_with(|| {
-            let down: Vec<Peer> = region.peers.iter().copied().filter(is_down).collect();
+        let cache_key = (cluster.rules.start_at(start).clone(), members);
+
+        let outcome = cache.entry(cache_key).or_insert_with(|| {
+            let down_peers: Vec<Peer> = region.peers.iter().copied().filter(is_down).collect();
             let part = Region { start: start.clone(), end: end.clone(), ..region.clone() };
-            let info = outlook.repaired(part, &down);
-            let is_bad = |peer: &&Peer| info.is_down(peer.id) || !outlook.stays(peer.store);
-            let kept = info.region.peers.iter().filter(is_bad).map(|peer| peer.store).collect();
-            Rc::new(Ending { shortfalls: outlook.shortfalls(&info), kept })
+            let repaired = checker.repaired(part, &down_peers);
+            // A member is stuck if PD keeps it although it is down, or its store is leaving.
+            let is_stuck = |peer: &&Peer| repaired.is_down(peer.id) || !checker.stays(peer.store);
+            let stuck_peers = repaired.region.peers.iter().filter(is_stuck);
+            let stuck_stores = stuck_peers.map(|peer| peer.store).collect();
+            Rc::new(Ending { shortfalls: checker.shortfalls(&repaired), kept: stuck_stores })
         });
-        ending.clone()
+        outcome.clone()
     }
 }
 
-/// The stores that the labels force to hold far more replicas than others, and the label that does.
-/// If a location label has as many values as the default rule has replicas, each value gets a
-/// replica of every Region, however few stores share it.
+/// Finds a location label that forces some stores to hold far more replicas than others, and
+/// returns it with those stores. If a label has as many values as the default rule has replicas,
+/// each value gets a replica of every Region, however few stores share that value.
 pub fn crowded_stores<'a>(cluster: &'a Facts<'_>) -> Option<(&'a str, Vec<StoreId>)> {
-    /// Fewer replicas differ by chance.
-    const FEW: u64 = 10;
+    /// Below this number of replicas, differences between stores are random.
+    const MIN_AVERAGE: u64 = 10;
+
     let rule = cluster.rules.all().iter().find(|rule| rule.is_default())?;
     for (depth, label) in rule.location_labels.iter().enumerate() {
+        // Group the stores, with their Region counts, by their location down to this label.
         let mut groups: BTreeMap<Vec<&str>, Vec<(StoreId, u64)>> = BTreeMap::new();
         for store in cluster.in_service(Engine::TiKv) {
-            let place = rule.location_labels[..=depth].iter().map(|key| store.meta.label(key));
-            groups.entry(place.collect()).or_default().push((store.meta.id, store.region_count?));
+            let location = rule.location_labels[..=depth].iter().map(|key| store.meta.label(key));
+            groups
+                .entry(location.collect())
+                .or_default()
+                .push((store.meta.id, store.region_count?));
         }
         if groups.len() as u64 != rule.count {
             continue;
         }
-        // Each store of a smaller group is compared with the average in the largest.
+
+        // A store of a smaller group is crowded if it has 50% more than the largest one's average.
         let largest = groups.values().max_by_key(|group| group.len())?;
         let sum = largest.iter().fold(0_u64, |sum, (_, count)| sum.saturating_add(*count));
-        let usual = (sum / largest.len() as u64).max(FEW);
+        let average = (sum / largest.len() as u64).max(MIN_AVERAGE);
         let smaller = groups.values().filter(|group| group.len() < largest.len()).flatten();
-        let crowded = smaller.filter(|(_, count)| count.saturating_sub(usual) >= usual / 2);
+        let crowded = smaller.filter(|(_, count)| count.saturating_sub(average) >= average / 2);
         return Some((label, crowded.map(|(store, _)| *store).collect()));
     }
     None
 }
 
-/// The record from which the checker draws the same conclusions as from the real one.
+/// Builds a store record from which PD's rule checker draws the same conclusions as from the real
+/// one. `None` for a store that the checker does not consider.
 fn record(store: &StoreFacts<'_>) -> Option<StoreRecord> {
-    let state = match store.status().filter(|_| !store.is_compute)? {
+    if store.is_compute {
+        return None;
+    }
+    let state = match store.status()? {
         StoreStatus::Up | StoreStatus::Disconnected | StoreStatus::Down => StoreState::Up,
         StoreStatus::Offline => StoreState::Offline,
         StoreStatus::Tombstone => StoreState::Tombstone,
     };
-    let available_mib = if store.space > Some(Space::Enough) { 0 } else { TIB };
+    // The checker only needs to know whether the disk is low on space, not its real size.
+    let is_low_space = matches!(store.space, Some(Space::Low | Space::Full));
+    let available_mib = if is_low_space { 0 } else { TIB };
     Some(StoreRecord {
         meta: store.meta.clone(),
         state,

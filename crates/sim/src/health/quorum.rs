@@ -1,15 +1,16 @@
-//! Which Regions can elect a leader without some stores, and what the others lack for it.
+//! Whether a Region can still elect a leader while some stores are dead, and if not, how many
+//! voters it lacks.
 
 use crate::base::ids::StoreId;
 use crate::base::region::{Peer, PeerRole, Region};
 use crate::base::sorted::Order;
 
-/// How a Region stands while some stores are dead.
+/// How badly dead stores affect a Region's majority.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Standing {
     /// It has no peer on a dead store.
     Untouched,
-    /// It has one, and a majority of its voters is alive all the same.
+    /// It has a peer on a dead store, but a majority of its voters is alive.
     Degraded,
     /// No leader can be elected, but some voter is alive.
     MajorityLost,
@@ -17,7 +18,7 @@ pub enum Standing {
     AllVotersLost,
 }
 
-/// What keeps a Region from electing a leader: too many dead voters in one configuration.
+/// A Raft configuration with too many dead voters to elect a leader.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Shortage {
     /// The stores of the dead voters, ascending.
@@ -26,11 +27,11 @@ pub struct Shortage {
     pub missing: usize,
 }
 
-/// How `region` stands without the dead stores, and what it lacks for a majority.
+/// Classifies `region` by its surviving voters, and lists the configurations without a majority.
 pub fn standing(region: &Region, is_dead: impl Fn(StoreId) -> bool) -> (Standing, Vec<Shortage>) {
     let shortages = shortages(region, &is_dead);
-    let lives = |peer: &Peer| peer.role != PeerRole::Learner && !is_dead(peer.store);
-    let standing = if !region.peers.iter().any(lives) {
+    let is_live_voter = |peer: &Peer| peer.role != PeerRole::Learner && !is_dead(peer.store);
+    let state = if !region.peers.iter().any(is_live_voter) {
         Standing::AllVotersLost
     } else if !shortages.is_empty() {
         Standing::MajorityLost
@@ -39,26 +40,28 @@ pub fn standing(region: &Region, is_dead: impl Fn(StoreId) -> bool) -> (Standing
     } else {
         Standing::Untouched
     };
-    (standing, shortages)
+    (state, shortages)
 }
 
 /// Whether the peers that answer are enough to elect a leader and to commit.
-pub fn has_majority(region: &Region, answers: impl Fn(Peer) -> bool) -> bool {
-    configurations(region).all(|voters| missing(voters, &answers) == 0)
+pub fn has_majority(region: &Region, is_answering: impl Fn(Peer) -> bool) -> bool {
+    configurations(region).all(|voters| missing(voters, &is_answering) == 0)
 }
 
-/// What `region` lacks for a majority; nothing if it can elect a leader.
+/// The configurations of `region` that lack a majority. Empty if it can elect a leader.
 fn shortages(region: &Region, is_dead: impl Fn(StoreId) -> bool) -> Vec<Shortage> {
-    let lacking = configurations(region).filter_map(|voters| {
+    let mut shortages = Vec::new();
+    for voters in configurations(region) {
         let missing = missing(voters.clone(), |peer| !is_dead(peer.store));
-        (missing > 0).then(|| {
-            let dead = voters.map(|peer| peer.store).filter(|store| is_dead(*store));
-            let mut dead: Vec<StoreId> = dead.collect();
-            dead.order();
-            Shortage { dead, missing }
-        })
-    });
-    let mut shortages: Vec<Shortage> = lacking.collect();
+        if missing == 0 {
+            continue;
+        }
+        let mut dead: Vec<StoreId> =
+            voters.map(|peer| peer.store).filter(|store| is_dead(*store)).collect();
+        dead.order();
+        shortages.push(Shortage { dead, missing });
+    }
+    // Both halves of a joint state may lack the same voters.
     shortages.dedup();
     shortages
 }
@@ -66,19 +69,26 @@ fn shortages(region: &Region, is_dead: impl Fn(StoreId) -> bool) -> Vec<Shortage
 /// The voters of each configuration. In a joint state there are two, and each needs a majority.
 /// Learners never count. PD: `unsafe_recovery_controller.go:canElectLeader`.
 fn configurations(region: &Region) -> impl Iterator<Item = impl Iterator<Item = Peer> + Clone> {
-    let halves = [PeerRole::IncomingVoter, PeerRole::DemotingVoter].into_iter();
-    halves.take(1 + usize::from(region.in_joint_state())).map(|half| {
-        region
-            .peers
-            .iter()
-            .copied()
-            .filter(move |peer| [PeerRole::Voter, half].contains(&peer.role))
+    // Besides the plain voters, the new configuration has the incoming voters, and the old one the
+    // demoting voters.
+    let joint_roles = [PeerRole::IncomingVoter, PeerRole::DemotingVoter];
+    let count = if region.in_joint_state() { 2 } else { 1 };
+    joint_roles.into_iter().take(count).map(|joint_role| {
+        let peers = region.peers.iter().copied();
+        peers.filter(move |peer| peer.role == PeerRole::Voter || peer.role == joint_role)
     })
 }
 
-/// How many more voters have to answer.
-fn missing(voters: impl Iterator<Item = Peer>, answers: impl Fn(Peer) -> bool) -> usize {
-    let (all, answering) =
-        voters.fold((0_usize, 0), |(all, some), peer| (all + 1, some + usize::from(answers(peer))));
-    (all / 2 + 1).saturating_sub(answering)
+/// How many more voters have to answer for a majority.
+fn missing(voters: impl Iterator<Item = Peer>, is_answering: impl Fn(Peer) -> bool) -> usize {
+    let mut total: usize = 0;
+    let mut answering = 0;
+    for voter in voters {
+        total += 1;
+        if is_answering(voter) {
+            answering += 1;
+        }
+    }
+    let majority = total / 2 + 1;
+    majority.saturating_sub(answering)
 }

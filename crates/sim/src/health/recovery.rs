@@ -1,9 +1,12 @@
-//! Unsafe recovery of a cluster: what it would do to each Region, what forbids it, and its
-//! commands in their order. It cannot be undone, so every doubt is an obstacle.
+//! Assesses an unsafe recovery before it is run: its effect on each Region, the reasons not to run
+//! it (*obstacles*), and its commands. A recovery cannot be undone, so every doubt is an obstacle.
+//!
+//! The *failed* stores are those that the operator wants to give up. The *gone* stores are already
+//! out of the cluster (Tombstones, or unknown to PD), but Regions still have members on them.
 
 use std::collections::BTreeSet;
 
-use super::facts::{Facts, Leader, Process, Record, RecoveryFacts, RegionFacts, StoreFacts};
+use super::facts::{Facts, Leader, Process, Record, RecoveryFacts, StoreFacts};
 use super::quorum::has_majority;
 use crate::base::ids::{RegionId, StoreId};
 use crate::base::region::{Peer, Region};
@@ -11,14 +14,14 @@ use crate::base::release::{DetectedStores, FailedStoresFrom, OnlineRecovery};
 use crate::base::store::{Engine, StoreStatus};
 use crate::proto::event::RecoveryStage;
 
-/// The recovery that gives up certain stores.
+/// The assessment of a recovery that gives up certain stores.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Recovery {
     /// The stores that count as failed, ascending.
     pub failed: Vec<StoreId>,
     /// Dead Tombstones and stores without a record on which Regions have members, ascending.
     pub gone: Vec<StoreId>,
-    /// What it does to each Region, in the order of [`Facts::regions`].
+    /// The effect on each Region, in the order of [`Facts::regions`].
     pub actions: Vec<RecoveryAction>,
     /// The reasons not to begin it. Some are doubts that matter even if no majority is lost.
     pub obstacles: Vec<Obstacle>,
@@ -29,7 +32,7 @@ pub struct Recovery {
     pub steps: Vec<RecoveryStep>,
 }
 
-/// What a recovery does with a Region.
+/// The effect of a recovery on one Region.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RecoveryAction {
     /// Nothing: it can elect a leader itself.
@@ -39,7 +42,7 @@ pub enum RecoveryAction {
     /// No living TiKV store has a replica, and TiFlash cannot lead: an empty Region takes its
     /// place. PD: `generateCreateEmptyRegionPlan`.
     CreateEmpty,
-    /// Nothing that helps: only witnesses are alive, and they have no data.
+    /// The recovery cannot help: only witnesses are alive, and they have no data.
     Fail,
 }
 
@@ -59,7 +62,7 @@ pub enum Obstacle {
     /// The definitions of all tables are lost with the failed stores: the keys that begin with
     /// `m`. TiDB: `pkg/meta/meta.go`, `mMetaPrefix`.
     MetadataLost,
-    /// The release has no `unsafe remove-failed-stores`, or only an experiment of that name.
+    /// The release has no `unsafe remove-failed-stores`, or only its experimental version.
     NoRecovery,
     /// Only witnesses of these Regions are alive.
     OnlyWitnesses(Vec<RegionId>),
@@ -73,9 +76,11 @@ pub enum Obstacle {
     UnlistedLeaders(Vec<StoreId>),
 }
 
+/// One command of a recovery.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RecoveryStep {
-    /// Keeps an Offline store. PD might mark it as Tombstone afterwards, with all that it holds.
+    /// Cancels the deletion of a live Offline store. Otherwise PD might mark it as Tombstone after
+    /// the recovery, with all its data.
     CancelDelete(StoreId),
     /// Gives up these stores, all at once.
     RemoveFailedStores(Vec<StoreId>),
@@ -94,7 +99,8 @@ impl RecoveryAction {
 }
 
 impl Obstacle {
-    /// Whether it is not known which stores are alive, so that any forecast would be a guess.
+    /// Whether the obstacle is a doubt about which stores are alive, which makes any forecast a
+    /// guess.
     pub fn is_doubt(&self) -> bool {
         use Obstacle::{OfflineInDoubt, StoresInDoubt, UnlistedLeaders};
         matches!(self, StoresInDoubt | OfflineInDoubt { .. } | UnlistedLeaders(_))
@@ -110,7 +116,7 @@ impl RecoveryFacts {
 }
 
 impl Facts<'_> {
-    /// The stores in service that count as failed, unless the operator says otherwise.
+    /// The stores in service that are stopped: the default choice of stores to give up.
     pub fn failed_stores(&self) -> BTreeSet<StoreId> {
         let has_failed = |store: &&StoreFacts<'_>| match store.process {
             Some(process) => process == Process::Stopped,
@@ -120,11 +126,12 @@ impl Facts<'_> {
         in_service.filter(has_failed).map(|store| store.meta.id).collect()
     }
 
-    /// Whether a store is out of the cluster, and does not run.
+    /// Whether a store is out of the cluster, and does not run. Without a store list, none is.
     fn is_gone(&self, id: StoreId) -> bool {
         match self.stores.get(&id) {
             Some(store) => {
-                store.is_removed() && store.process.is_none_or(|it| it == Process::Stopped)
+                store.is_removed()
+                    && store.process.is_none_or(|process| process == Process::Stopped)
             }
             None => !self.stores.is_empty(),
         }
@@ -132,7 +139,7 @@ impl Facts<'_> {
 }
 
 impl Recovery {
-    /// The recovery in which exactly the stores `failed` have failed.
+    /// Assesses the recovery that gives up exactly the stores in `failed`.
     pub fn of(cluster: &Facts<'_>, failed: &BTreeSet<StoreId>) -> Recovery {
         let members = cluster.regions.iter().flat_map(|facts| &facts.region.peers);
         let mut gone = BTreeSet::new();
@@ -145,17 +152,21 @@ impl Recovery {
             named: Vec::new(),
             steps: Vec::new(),
         };
+
         let regions = cluster.regions.iter();
         recovery.actions = regions.map(|facts| recovery.action(cluster, facts.region)).collect();
         recovery.obstacles = recovery.find_obstacles(cluster);
-        // `pd-ctl store` leaves out Tombstones, but a recovery that was begun has named them.
-        let has_record = |store: &StoreId| {
+
+        // The command may only name stores that PD has a record of. `pd-ctl store` leaves out
+        // Tombstones, but a store that an earlier recovery has named had a record too.
+        let has_record = |id: &StoreId| {
             let is_listed =
-                cluster.stores.get(store).is_some_and(|it| it.record != Record::Missing);
-            is_listed || cluster.recovery.iter().any(|shown| shown.named.contains(store))
+                cluster.stores.get(id).is_some_and(|store| store.record != Record::Missing);
+            is_listed || cluster.recovery.as_ref().is_some_and(|earlier| earlier.named.contains(id))
         };
         let given_up: BTreeSet<StoreId> = failed.iter().chain(&recovery.gone).copied().collect();
         recovery.named = given_up.into_iter().filter(has_record).collect();
+
         if recovery.is_needed() && recovery.obstacles.is_empty() && !cluster.is_recovering() {
             recovery.steps = recovery.find_steps(cluster);
         }
@@ -172,111 +183,173 @@ impl Recovery {
         self.failed.binary_search(&store).is_err() && self.gone.binary_search(&store).is_err()
     }
 
-    /// Whether a peer could become the leader by force.
+    /// Whether a peer could become the force leader. TiFlash cannot lead.
     pub fn can_lead(&self, cluster: &Facts<'_>, peer: Peer) -> bool {
         self.is_alive(peer.store) && cluster.engine(peer.store) != Some(Engine::TiFlash)
     }
 
-    /// The stores of an engine that are in service afterwards.
+    /// The stores of an engine that are still in service after the recovery.
     pub fn left<'s, 'a>(
         &'s self,
         cluster: &'s Facts<'a>,
         engine: Engine,
     ) -> impl Iterator<Item = &'s StoreFacts<'a>> {
-        let stores = cluster.stores.values().filter(|it| !it.is_removed() && !it.is_compute);
+        let stores =
+            cluster.stores.values().filter(|store| !store.is_removed() && !store.is_compute);
         stores.filter(move |store| store.meta.engine == engine && self.is_alive(store.meta.id))
     }
 
+    /// Predicts what the recovery does with a Region, from the peers that survive.
     fn action(&self, cluster: &Facts<'_>, region: &Region) -> RecoveryAction {
         if has_majority(region, |peer| self.is_alive(peer.store)) {
             return RecoveryAction::None;
         }
-        let living = || region.peers.iter().filter(|peer| self.can_lead(cluster, **peer));
-        if living().next().is_none() {
+        let candidates = || region.peers.iter().filter(|peer| self.can_lead(cluster, **peer));
+        if candidates().next().is_none() {
             RecoveryAction::CreateEmpty
-        } else if living().all(|peer| cluster.peer(peer.id).is_witness) {
+        } else if candidates().all(|peer| cluster.peer(peer.id).is_witness) {
             RecoveryAction::Fail
         } else {
             RecoveryAction::ForceLeader
         }
     }
 
+    /// Lists the reasons not to run this recovery. `self.actions` must be filled in.
     fn find_obstacles(&self, cluster: &Facts<'_>) -> Vec<Obstacle> {
-        let (mut still_up, mut offline_named, mut in_doubt) = (Vec::new(), Vec::new(), Vec::new());
-        for (id, store) in &cluster.stores {
-            match (store.status(), self.is_alive(*id), store.is_heard) {
-                (Some(StoreStatus::Up), false, _) => still_up.push(*id),
-                (Some(StoreStatus::Offline), false, Some(true)) => offline_named.push(*id),
-                (Some(StoreStatus::Offline), false, None) if !store.is_destroyed => {
-                    offline_named.push(*id);
-                }
-                (Some(StoreStatus::Offline), true, Some(true)) if !store.is_destroyed => {}
-                (Some(StoreStatus::Offline), true, _) => in_doubt.push(*id),
-                _ => {}
-            }
-        }
-        let in_doubt = some(in_doubt).map(|stores| {
-            let lives = |peer: Peer| self.is_alive(peer.store) && !stores.contains(&peer.store);
-            let lost = cluster.regions.iter().filter(|facts| !has_majority(facts.region, lives));
-            Obstacle::OfflineInDoubt { lost: lost.count(), stores }
-        });
-        let fates = || cluster.regions.iter().zip(&self.actions);
-        let mut without_data = fates().filter(|(it, action)| it.has_range && action.loses_all());
-        let loses_metadata = without_data.any(|(RegionFacts { region, .. }, _)| {
-            let mut ranges = cluster.definitions.iter();
-            ranges.any(|(start, end)| {
-                region.start < *end && (region.end.is_empty() || *start < region.end)
-            })
-        });
-        let witnessed = fates().filter(|(_, action)| **action == RecoveryAction::Fail);
-        let witnessed: BTreeSet<RegionId> = witnessed.map(|(facts, _)| facts.region.id).collect();
         let is_needed = self.is_needed();
+        let suspect = self.suspect_stores(cluster);
+        let mut obstacles = Vec::new();
+
+        // Is it certain which stores are alive?
+        if is_needed && !cluster.knows_stores {
+            obstacles.push(Obstacle::StoresInDoubt);
+        }
+        if !suspect.offline_in_doubt.is_empty() {
+            let stores = suspect.offline_in_doubt;
+            let survives = |peer: Peer| self.is_alive(peer.store) && !stores.contains(&peer.store);
+            let lost = cluster.regions.iter().filter(|facts| !has_majority(facts.region, survives));
+            obstacles.push(Obstacle::OfflineInDoubt { lost: lost.count(), stores });
+        }
+
+        // Can a recovery produce a working cluster?
         let has_tikv = cluster.stores.is_empty() || self.left(cluster, Engine::TiKv).count() > 0;
-        let is_offered =
-            cluster.knobs.is_none_or(|it| it.online_recovery == OnlineRecovery::Staged);
-        let all = [
-            (is_needed && !cluster.knows_stores).then_some(Obstacle::StoresInDoubt),
-            in_doubt,
-            (is_needed && !has_tikv).then_some(Obstacle::NoTikvStore),
-            loses_metadata.then_some(Obstacle::MetadataLost),
-            (is_needed && !is_offered).then_some(Obstacle::NoRecovery),
-            some(witnessed.into_iter().collect()).map(Obstacle::OnlyWitnesses),
-            some(still_up).map(Obstacle::StillUp),
-            some(offline_named).map(Obstacle::OfflineNamed),
-            some(self.unlisted_leaders(cluster)).map(Obstacle::UnlistedLeaders),
-        ];
-        all.into_iter().flatten().collect()
+        if is_needed && !has_tikv {
+            obstacles.push(Obstacle::NoTikvStore);
+        }
+        if self.loses_metadata(cluster) {
+            obstacles.push(Obstacle::MetadataLost);
+        }
+        let is_supported = cluster
+            .knobs
+            .is_none_or(|behaviors| behaviors.online_recovery == OnlineRecovery::Staged);
+        if is_needed && !is_supported {
+            obstacles.push(Obstacle::NoRecovery);
+        }
+        let only_witnesses = self.regions_with_only_witnesses(cluster);
+        if !only_witnesses.is_empty() {
+            obstacles.push(Obstacle::OnlyWitnesses(only_witnesses));
+        }
+
+        // Would the command give up a store that may be alive?
+        if !suspect.still_up.is_empty() {
+            obstacles.push(Obstacle::StillUp(suspect.still_up));
+        }
+        if !suspect.offline_named.is_empty() {
+            obstacles.push(Obstacle::OfflineNamed(suspect.offline_named));
+        }
+        let unlisted_leaders = self.unlisted_leaders(cluster);
+        if !unlisted_leaders.is_empty() {
+            obstacles.push(Obstacle::UnlistedLeaders(unlisted_leaders));
+        }
+        obstacles
     }
 
-    /// Unlisted stores that lead a Region, unless the Tombstones or a recovery account for them.
+    /// Finds the stores for which PD's data does not confirm that they are dead or alive, as this
+    /// recovery assumes.
+    fn suspect_stores(&self, cluster: &Facts<'_>) -> SuspectStores {
+        let mut suspect = SuspectStores::default();
+        for (&id, store) in &cluster.stores {
+            // An Offline store keeps its state when it dies, so only its heartbeats can tell.
+            let is_offline = store.status() == Some(StoreStatus::Offline);
+            if self.is_alive(id) {
+                let is_surely_alive = store.is_heard == Some(true) && !store.is_destroyed;
+                if is_offline && !is_surely_alive {
+                    suspect.offline_in_doubt.push(id);
+                }
+            } else if store.status() == Some(StoreStatus::Up) {
+                suspect.still_up.push(id);
+            } else {
+                let may_be_alive = store.is_heard.unwrap_or(!store.is_destroyed);
+                if is_offline && may_be_alive {
+                    suspect.offline_named.push(id);
+                }
+            }
+        }
+        suspect
+    }
+
+    /// Whether a Region that holds table definitions would lose all its data.
+    fn loses_metadata(&self, cluster: &Facts<'_>) -> bool {
+        let holds_metadata = |region: &Region| {
+            cluster.definitions.iter().any(|(start, end)| {
+                region.start < *end && (region.end.is_empty() || *start < region.end)
+            })
+        };
+        cluster.regions.iter().zip(&self.actions).any(|(facts, action)| {
+            facts.has_range && action.loses_all() && holds_metadata(facts.region)
+        })
+    }
+
+    /// The Regions of which only witnesses survive, by ascending ID.
+    fn regions_with_only_witnesses(&self, cluster: &Facts<'_>) -> Vec<RegionId> {
+        let actions = cluster.regions.iter().zip(&self.actions);
+        let failing = actions.filter(|(_, action)| **action == RecoveryAction::Fail);
+        let ids: BTreeSet<RegionId> = failing.map(|(facts, _)| facts.region.id).collect();
+        ids.into_iter().collect()
+    }
+
+    /// The stores that lead a Region although PD does not list them, so that they may be alive.
+    /// A list that includes the Tombstones, or an earlier recovery, would explain their absence.
     fn unlisted_leaders(&self, cluster: &Facts<'_>) -> Vec<StoreId> {
         let is_unexplained = |store: &StoreId| {
             !cluster.knows_tombstones
                 && !cluster.stores.contains_key(store)
-                && !cluster.recovery.iter().any(|shown| shown.has_removed(*store))
+                && !cluster.recovery.iter().any(|earlier| earlier.has_removed(*store))
                 && cluster.regions.iter().any(|facts| facts.leader == Leader::Reported(*store))
         };
         self.gone.iter().copied().filter(is_unexplained).collect()
     }
 
+    /// The commands of the recovery, in the order in which the operator has to run them.
     fn find_steps(&self, cluster: &Facts<'_>) -> Vec<RecoveryStep> {
-        let offline =
-            cluster.stores.values().filter(|it| it.status() == Some(StoreStatus::Offline));
-        let kept = offline.map(|store| store.meta.id).filter(|store| self.is_alive(*store));
-        let mut steps: Vec<RecoveryStep> = kept.map(RecoveryStep::CancelDelete).collect();
-        steps.extend(some(self.named.clone()).map(RecoveryStep::RemoveFailedStores));
-        // PD can detect failed stores from 6.3 (pd#5403), and tells TiKV of them from 6.5.
-        let detects = cluster.knobs.is_none_or(|it| {
-            it.failed_stores_from != FailedStoresFrom::Command
-                && it.detected_stores == DetectedStores::Sent
+        let mut steps = Vec::new();
+        // PD might mark a live Offline store as Tombstone when the recovery finishes.
+        for store in cluster.stores.values() {
+            if store.status() == Some(StoreStatus::Offline) && self.is_alive(store.meta.id) {
+                steps.push(RecoveryStep::CancelDelete(store.meta.id));
+            }
+        }
+        if !self.named.is_empty() {
+            steps.push(RecoveryStep::RemoveFailedStores(self.named.clone()));
+        }
+
+        // Stores without a record cannot be named, and need `--auto-detect`. PD has it from 6.3
+        // (pd#5403), and passes the detected stores to TiKV from 6.5.
+        let can_auto_detect = cluster.knobs.is_none_or(|behaviors| {
+            behaviors.failed_stores_from != FailedStoresFrom::Command
+                && behaviors.detected_stores == DetectedStores::Sent
         });
-        if detects && self.gone.iter().any(|store| !self.named.contains(store)) {
+        if can_auto_detect && self.gone.iter().any(|store| !self.named.contains(store)) {
             steps.push(RecoveryStep::AutoDetect);
         }
         steps
     }
 }
 
-fn some<T>(items: Vec<T>) -> Option<Vec<T>> {
-    (!items.is_empty()).then_some(items)
+/// The stores behind the obstacles of the same names.
+#[derive(Default)]
+struct SuspectStores {
+    still_up: Vec<StoreId>,
+    offline_named: Vec<StoreId>,
+    offline_in_doubt: Vec<StoreId>,
 }

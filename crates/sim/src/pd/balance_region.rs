@@ -2,8 +2,8 @@
 //! one with the lowest, so that a new store gets its share and a full one is relieved.
 //! PD: `pkg/schedule/schedulers/balance_region.go`, `utils.go`.
 //!
-//! How fast it goes is up to the store limits. PD draws the region at random; here the next one by
-//! id is taken, so that a run repeats.
+//! The store limits set its pace. PD picks the region at random; here the next one by id is taken,
+//! so that runs are repeatable.
 
 use std::cmp::Reverse;
 
@@ -13,7 +13,7 @@ use super::checker::Change;
 use super::fit::RegionFit;
 use super::operator::{Operator, OperatorKind};
 use super::region_tree::RegionInfo;
-use super::scheduling::{Plan, brief};
+use super::scheduling::Plan;
 use super::steps::OpStep;
 use super::store_load::Score;
 use crate::base::ids::{Millis, RegionId, SECOND, StoreId};
@@ -25,23 +25,24 @@ use crate::proto::event::{EventLog, OperatorName, Subject};
 use crate::proto::message::Schedule;
 use crate::proto::setting::SchedulerKind;
 
-/// How many regions of a store one look considers. PD: `defaultMaxRetryLimit`.
+/// How many regions of a store one run considers. PD: `defaultMaxRetryLimit`.
 const TRIES: usize = 10;
-/// An operator that took less time counts as if it still ran, for as long.
+/// An operator that finishes within this time still counts as running for as long again.
 /// PD: `FastOperatorFinishTime`.
 const FAST_MS: u64 = 10 * SECOND;
-/// How many times its size a peer counts that is on its way. PD: `influenceAmp`.
+/// A peer that is being moved counts with this many times its size. PD: `influenceAmp`.
 const INFLUENCE: i64 = 5;
 /// With fewer regions than these, PD moves empty ones as well. PD: `InitClusterRegionThreshold`.
 const FEW_REGIONS: usize = 100;
 
-/// When the scheduler looks next, and where it left off.
+/// The scheduler's timer, and its position among the regions.
 #[derive(Clone, Debug)]
 pub(super) struct BalanceRegion {
     pub(super) due: Millis,
     interval: u64,
+    /// The next search starts after this region.
     last: RegionId,
-    /// Operators that were fast, and until when they count.
+    /// Operators that finished fast, each with the time until which it counts as running.
     fast: Vec<(Millis, Operator)>,
 }
 
@@ -52,7 +53,7 @@ impl BalanceRegion {
         BalanceRegion { due: now.after(interval), interval, last: RegionId(0), fast: Vec::new() }
     }
 
-    /// Notes that an operator has succeeded.
+    /// Records a successful operator, if it was fast.
     pub(super) fn note(&mut self, now: Millis, operator: &Operator) {
         self.fast.retain(|(until, _)| now < *until);
         if now.since(operator.created_at) < FAST_MS {
@@ -65,16 +66,43 @@ impl BalanceRegion {
 #[derive(Clone, Copy)]
 struct Held {
     store: StoreId,
-    /// Once the running operators are done.
+    /// The score once the running operators are done.
     soon: Score,
-    /// With a margin less. PD: `sourceStoreScore`.
+    /// The score with a margin subtracted. PD: `sourceStoreScore`.
     as_source: Score,
-    /// With a margin more. PD: `targetStoreScore`.
+    /// The score with a margin added. PD: `targetStoreScore`.
     as_target: Score,
 }
 
+/// The kinds of peer that balance-region tries to move, in its order of preference.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum MovablePeerKind {
+    Pending,
+    Follower,
+    Leader,
+    Learner,
+}
+
+impl MovablePeerKind {
+    const ALL: [MovablePeerKind; 4] = [
+        MovablePeerKind::Pending,
+        MovablePeerKind::Follower,
+        MovablePeerKind::Leader,
+        MovablePeerKind::Learner,
+    ];
+
+    fn includes(self, info: &RegionInfo, peer: Peer) -> bool {
+        match self {
+            MovablePeerKind::Pending => info.is_pending(peer.id),
+            MovablePeerKind::Follower => peer.role == PeerRole::Voter && !info.is_leader(peer.id),
+            MovablePeerKind::Leader => info.is_leader(peer.id),
+            MovablePeerKind::Learner => peer.role == PeerRole::Learner,
+        }
+    }
+}
+
 impl Pd {
-    /// Moves a peer if that is due and worth while.
+    /// Runs the scheduler if it is due, and sets the time of its next run.
     pub(super) fn balance_regions(
         &mut self,
         now: Millis,
@@ -84,19 +112,20 @@ impl Pd {
         if now < self.balance_region.due {
             return;
         }
-        let runs = self.is_active(now, SchedulerKind::BalanceRegion)
+        let may_run = self.is_active(now, SchedulerKind::BalanceRegion)
             && self.is_below(OperatorKind::Region, self.config.region_schedule_limit);
-        let moved = runs && self.move_region(now, events, out).is_some();
-        if runs && !moved {
-            // The next look begins behind the regions that this one has considered.
-            let others = self.regions.iter().map(RegionInfo::id);
-            let mut others = others.filter(|id| self.balance_region.last < *id);
-            self.balance_region.last = others.nth(TRIES).unwrap_or(RegionId(0));
+        let moved = may_run && self.move_region(now, events, out).is_some();
+        if may_run && !moved {
+            // The next run starts after the regions that this one has considered.
+            let ids = self.regions.iter().map(RegionInfo::id);
+            let mut later_ids = ids.filter(|id| *id > self.balance_region.last);
+            self.balance_region.last = later_ids.nth(TRIES).unwrap_or(RegionId(0));
         }
         self.balance_region.interval = next_interval(self.balance_region.interval, moved);
         self.balance_region.due = now.after(self.balance_region.interval);
     }
 
+    /// Starts an operator that moves one peer; `None` if there is none to move.
     fn move_region(
         &mut self,
         now: Millis,
@@ -107,129 +136,159 @@ impl Pd {
         self.balance_region.last = region;
         let change = Change::Replace { old, store: to, role: old.role };
         let steps = self.steps_for(now, region, change)?;
-        let (name, brief) = (OperatorName::BalanceRegion, brief(change));
+        let plan = Plan::for_change(OperatorName::BalanceRegion, change, steps);
         let causes = events.latest(Subject::Record(to)).into_iter().collect();
-        self.start(now, region, Plan { name, brief, steps, change: Some(change) }, causes, events);
+        self.start(now, region, plan, causes, events);
         out.extend(self.push(now, region, events));
         Some(())
     }
 
-    /// The region to move, its peer that goes, and the store that gets one: off the store that
-    /// holds the most, to the one that holds the least, or between the next ones where these two
-    /// have no region for it. A store that became a Tombstone with peers may give them up, too.
+    /// Picks a region, its peer to remove and the store for the new peer. It tries the store with
+    /// the highest score and the one with the lowest first, and the next ones if these two have no
+    /// suitable region. A store that became a Tombstone with peers may be a source, too.
     /// PD: `balanceRegionScheduler.Schedule`, `transferPeer`.
     fn region_to_move(&self, now: Millis) -> Option<(RegionId, Peer, StoreId)> {
-        let has_room = |held: &Held, load: Load| {
-            let engine = self.stores[&held.store].meta.engine;
-            self.limits.available_at(now, held.store, engine, load, u64::MAX) <= now
+        let has_room = |scores: &Held, load: Load| {
+            let engine = self.stores[&scores.store].meta.engine;
+            self.limits.available_at(now, scores.store, engine, load, u64::MAX) <= now
         };
+        let can_receive = |scores: &&Held| {
+            let record = &self.stores[&scores.store];
+            let is_up = record.state == StoreState::Up && !record.is_disconnected(now);
+            is_up && has_room(scores, Load::Add)
+        };
+
         let tolerated = self.tolerated_mib();
         let stores = self.stores.keys().map(|store| self.held_on(now, *store, tolerated));
-        let mut stores: Vec<Held> = stores.filter(|held| has_room(held, Load::Remove)).collect();
-        stores.order_by_key(|held| (Reverse(held.soon), held.store));
-        let is_open = |held: &&Held| {
-            let record = &self.stores[&held.store];
-            let is_up = record.state == StoreState::Up && !record.is_disconnected(now);
-            is_up && has_room(held, Load::Add)
-        };
-        stores.iter().enumerate().find_map(|(at, from)| {
+        let mut stores: Vec<Held> =
+            stores.filter(|scores| has_room(scores, Load::Remove)).collect();
+        stores.order_by_key(|scores| (Reverse(scores.soon), scores.store));
+
+        stores.iter().enumerate().find_map(|(index, from)| {
             // The source has to hold more than the target afterwards, too.
-            let is_worth_it = |to: &&Held| to.as_target < from.as_source;
-            let targets = stores[at + 1..].iter().rev().filter(is_open).filter(is_worth_it);
+            let is_worthwhile = |to: &&Held| to.as_target < from.as_source;
+            let lowest_first = stores[index + 1..].iter().rev();
+            let targets = lowest_first.filter(can_receive).filter(is_worthwhile);
             self.movable_peer(from.store, &targets.map(|to| to.store).collect::<Vec<_>>())
         })
     }
 
-    /// What is still to come of running operators counts, and all of what fast ones did.
-    /// PD: `GetOpInfluence`, `GetFastOpInfluence`.
-    fn held_on(&self, now: Millis, store: StoreId, tolerated: i64) -> Held {
-        let to_come = self.operators.iter().flat_map(|operator| {
-            let info = self.regions.get(operator.region);
-            let steps = operator.steps[operator.current_step..].iter();
-            let steps = steps.filter(move |step| info.is_some_and(|info| !step.is_finished(info)));
-            steps.map(|step| (step, operator.size_mib))
-        });
-        let fast = self.balance_region.fast.iter().filter(|(until, _)| now < *until);
-        let fast = fast
-            .flat_map(|(_, operator)| operator.steps.iter().map(|step| (step, operator.size_mib)));
-        let moving = to_come.chain(fast).map(|(step, mib)| {
-            let comes = matches!(step, OpStep::AddLearner(peer) if peer.store == store);
-            let goes = matches!(step, OpStep::RemovePeer(peer) if peer.store == store);
-            (i64::from(comes) - i64::from(goes)) * mib.cast_signed()
-        });
-        let (record, mib) = (&self.stores[&store], self.regions.size_on(store));
-        let score =
-            |more| record.region_score(mib.checked_add_signed(more).unwrap_or(mib), &self.config);
-        // What moves counts against a source and a target alike, in whichever direction.
-        let moving: i64 = moving.sum();
-        let margin = INFLUENCE * moving.abs() + tolerated;
-        Held { store, soon: score(moving), as_source: score(-margin), as_target: score(margin) }
-    }
-
-    /// By how much two stores may differ: a region's mean size, or more where a store has more than
-    /// 200 of them. PD: `adjustTolerantRatio`, `getTolerantResource`.
-    fn tolerated_mib(&self) -> i64 {
-        let (mut regions, mut mib, mut most) = (0, 0, 0);
-        for store in self.stores.keys() {
-            let count = self.regions.count_on(*store);
-            regions += count;
-            mib += self.regions.size_on(*store);
-            most = most.max(count);
+    /// A store's scores, allowing for the peers that are being moved to it or off it.
+    fn held_on(&self, now: Millis, store: StoreId, tolerated_mib: i64) -> Held {
+        let record = &self.stores[&store];
+        let mib = self.regions.size_on(store);
+        let score_with = |change_mib| {
+            record.region_score(mib.checked_add_signed(change_mib).unwrap_or(mib), &self.config)
+        };
+        // Moving data widens the margin of a source and a target alike, in whichever direction.
+        let moving_mib = self.moving_mib(now, store);
+        let margin = INFLUENCE * moving_mib.abs() + tolerated_mib;
+        Held {
+            store,
+            soon: score_with(moving_mib),
+            as_source: score_with(-margin),
+            as_target: score_with(margin),
         }
-        (mib / regions.max(1) * most.max(200) / 200).cast_signed()
     }
 
-    /// The next region by id that can give up its peer on a store for one on another: rather one
-    /// that is behind than a follower, then a leader, and a learner last. Where there are regions
-    /// of one kind that are well, PD tries no other. PD: `balance_region.go:{Schedule,
+    /// The MiB that operators add to a store, less those that they remove. The unfinished steps of
+    /// running operators count, and all steps of fast ones.
+    /// PD: `GetOpInfluence`, `GetFastOpInfluence`.
+    fn moving_mib(&self, now: Millis, store: StoreId) -> i64 {
+        let influence = |operator: &Operator, step: &OpStep| {
+            let adds = matches!(step, OpStep::AddLearner(peer) if peer.store == store);
+            let removes = matches!(step, OpStep::RemovePeer(peer) if peer.store == store);
+            (i64::from(adds) - i64::from(removes)) * operator.size_mib.cast_signed()
+        };
+        let mut total = 0;
+        for operator in self.operators.iter() {
+            let Some(info) = self.regions.get(operator.region) else { continue };
+            for step in &operator.steps[operator.current_step..] {
+                if !step.is_finished(info) {
+                    total += influence(operator, step);
+                }
+            }
+        }
+        for (until, operator) in &self.balance_region.fast {
+            if now < *until {
+                total += operator.steps.iter().map(|step| influence(operator, step)).sum::<i64>();
+            }
+        }
+        total
+    }
+
+    /// By how many MiB two stores may differ: a region's mean size, or proportionally more if a
+    /// store has more than 200 peers. PD: `adjustTolerantRatio`, `getTolerantResource`.
+    fn tolerated_mib(&self) -> i64 {
+        let mut total_peers = 0;
+        let mut total_mib = 0;
+        let mut most_peers = 0;
+        for store in self.stores.keys() {
+            let peers = self.regions.count_on(*store);
+            total_peers += peers;
+            total_mib += self.regions.size_on(*store);
+            most_peers = most_peers.max(peers);
+        }
+        let mean_mib = total_mib / total_peers.max(1);
+        (mean_mib * most_peers.max(200) / 200).cast_signed()
+    }
+
+    /// The next region by id whose peer on `from` can move to one of `targets`, with that peer and
+    /// that target. Pending peers are tried first, then followers, leaders and learners. Once a
+    /// kind has a healthy region, PD tries no other. PD: `balance_region.go:{Schedule,
     /// transferPeer}`.
-    fn movable_peer(&self, from: StoreId, to: &[StoreId]) -> Option<(RegionId, Peer, StoreId)> {
-        if to.is_empty() {
+    fn movable_peer(
+        &self,
+        from: StoreId,
+        targets: &[StoreId],
+    ) -> Option<(RegionId, Peer, StoreId)> {
+        if targets.is_empty() {
             return None;
         }
         let last = self.balance_region.last;
-        let after = self.regions.iter().filter(move |info| last < info.id());
+        let after = self.regions.iter().filter(move |info| info.id() > last);
         let before = self.regions.iter().filter(move |info| info.id() <= last);
-        let here = after.chain(before).filter_map(|info| Some((info, info.region.peer_on(from)?)));
-        for kind in 0..4 {
-            let is_kind = |(info, peer): &(&RegionInfo, Peer)| match kind {
-                0 => info.is_pending(peer.id),
-                1 => peer.role == PeerRole::Voter && !info.is_leader(peer.id),
-                2 => info.is_leader(peer.id),
-                _ => peer.role == PeerRole::Learner,
-            };
-            let mut is_any_well = false;
-            for (info, peer) in here.clone().filter(is_kind).take(TRIES) {
-                let mut to = to.iter().filter(|to| info.region.peer_on(**to).is_none()).peekable();
-                // To compare a region with its rules takes time. One that can go nowhere only says
-                // that its kind has some that are well.
-                let is_pending = kind != 0 && !info.pending_peers.is_empty();
-                if is_pending || is_any_well && to.peek().is_none() {
+        let peers = after.chain(before).filter_map(|info| Some((info, info.region.peer_on(from)?)));
+
+        for kind in MovablePeerKind::ALL {
+            let mut has_healthy = false;
+            let of_kind = peers.clone().filter(|(info, peer)| kind.includes(info, *peer));
+            for (info, peer) in of_kind.take(TRIES) {
+                if kind != MovablePeerKind::Pending && !info.pending_peers.is_empty() {
+                    continue;
+                }
+                // Fitting a region to its rules is slow. For one without a free target it could
+                // only show that the kind has a healthy region.
+                let is_free = |to: &&StoreId| info.region.peer_on(**to).is_none();
+                let mut free = targets.iter().filter(is_free).peekable();
+                if has_healthy && free.peek().is_none() {
                     continue;
                 }
                 let Some(fit) = self.fit_of_movable(info) else { continue };
-                is_any_well = true;
-                if let Some(to) = to.find(|to| fit.can_replace(from, &self.stores[*to].meta)) {
+                has_healthy = true;
+                if let Some(to) = free.find(|to| fit.can_replace(from, &self.stores[*to].meta)) {
                     return Some((info.id(), peer, *to));
                 }
             }
-            if is_any_well {
+            if has_healthy {
                 return None;
             }
         }
         None
     }
 
-    /// How the region fits its rules, if it has what they ask for and no member that is down, and
-    /// nothing is done to it. PD: `NewRegionDownFilter`, `NewRegionReplicatedFilter`,
+    /// The region's fit, if the region may be moved: it satisfies its rules, and has no down member
+    /// and no operator. PD: `NewRegionDownFilter`, `NewRegionReplicatedFilter`,
     /// `NewRegionEmptyFilter`.
     fn fit_of_movable(&self, info: &RegionInfo) -> Option<RegionFit<'_>> {
-        let is_empty = info.approximate_size_mib <= 1 && FEW_REGIONS <= self.regions.iter().len();
+        let is_empty = info.approximate_size_mib <= 1 && self.regions.iter().len() >= FEW_REGIONS;
         let is_idle = info.leader.is_some()
             && info.down_peers.is_empty()
             && self.operators.get(info.id()).is_none();
-        let fit = if is_idle && !is_empty { self.fit(info) } else { None };
-        fit.filter(RegionFit::is_satisfied)
+        if is_empty || !is_idle {
+            return None;
+        }
+        self.fit(info).filter(RegionFit::is_satisfied)
     }
 }
 

@@ -1,4 +1,4 @@
-//! From the members a region has to those it should have: which steps, in which order.
+//! Builds an operator's steps, which take a region from its present members to the target members.
 //! PD: `pkg/schedule/operator/builder.go`, with joint consensus enabled.
 
 use super::checker::Change;
@@ -10,7 +10,7 @@ use crate::base::region::{Peer, PeerRole};
 use crate::base::sorted::Order;
 use crate::base::store::StoreState;
 
-/// The membership changes between two lists of peers, each by store.
+/// The membership changes between two lists of peers, each list sorted by store.
 #[derive(Debug, Default)]
 struct Difference {
     add: Vec<Peer>,
@@ -27,36 +27,42 @@ impl Difference {
         for peer in target {
             match find(members, peer) {
                 None => difference.add.push(*peer),
-                Some(now) if now.role == peer.role => {}
-                Some(now) if peer.role == PeerRole::Voter => difference.promote.push(now),
-                Some(now) => difference.demote.push(now),
+                Some(current) if current.role == peer.role => {}
+                Some(current) if peer.role == PeerRole::Voter => difference.promote.push(current),
+                Some(current) => difference.demote.push(current),
             }
         }
+
         let leaves = |peer: &&Peer| find(target, peer).is_none();
         difference.remove = members.iter().filter(leaves).copied().collect();
-        let Difference { add, remove, promote, demote } = &mut difference;
-        [add, remove, promote, demote].into_iter().for_each(|peers| sort(peers));
+
+        sort(&mut difference.add);
+        sort(&mut difference.remove);
+        sort(&mut difference.promote);
+        sort(&mut difference.demote);
         difference
     }
 
-    /// One change is simple, unless it demotes, or leaves a single peer behind (pd#4411).
-    fn is_simple(&self, target: usize) -> bool {
+    /// Whether no joint consensus is needed: there is at most one change, which neither demotes nor
+    /// leaves a single peer behind (pd#4411).
+    fn is_simple(&self, target_size: usize) -> bool {
         let changes = self.add.len() + self.remove.len() + self.promote.len();
-        changes <= 1 && self.demote.is_empty() && !(self.remove.len() == 1 && target == 1)
+        changes <= 1 && self.demote.is_empty() && !(self.remove.len() == 1 && target_size == 1)
     }
 }
 
-/// PD goes through peers by store.
+/// Sorts peers by store, the order in which PD handles them.
 fn sort(peers: &mut [Peer]) {
     peers.order_by_key(|peer| peer.store);
 }
 
-/// The steps for a change; `new` is the id of a peer that is added. `None` if it cannot be done.
+/// The steps for a change; `new_peer` is the id of a peer that is added. `None` if it cannot be
+/// done.
 pub(super) fn steps_of(
     cluster: &ClusterInfo<'_>,
     info: &RegionInfo,
     change: Change,
-    new: PeerId,
+    new_peer: PeerId,
 ) -> Option<Vec<OpStep>> {
     match change {
         Change::LeaveJoint => steps_out_of_joint(cluster, info),
@@ -68,27 +74,32 @@ pub(super) fn steps_of(
         | Change::Remove(_)
         | Change::Replace { .. }
         | Change::SetRole(..)
-        | Change::TakeOver { .. } => steps_toward(cluster, info, &members_after(info, change, new)),
+        | Change::TakeOver { .. } => {
+            steps_toward(cluster, info, &members_after(info, change, new_peer))
+        }
     }
 }
 
-pub(super) fn members_after(info: &RegionInfo, change: Change, new: PeerId) -> Vec<Peer> {
+/// The region's members after a change; `new_peer` is the id of a peer that is added.
+pub(super) fn members_after(info: &RegionInfo, change: Change, new_peer: PeerId) -> Vec<Peer> {
     let mut members = info.region.peers.clone();
     members.retain(|peer| change.removes().is_none_or(|gone| gone.id != peer.id));
     match change {
         Change::Add { store, role } | Change::Replace { store, role, .. } => {
-            members.push(Peer { id: new, store, role });
+            members.push(Peer { id: new_peer, store, role });
         }
         Change::SetRole(peer, role) | Change::TakeOver { orphan: peer, old: Peer { role, .. } } => {
-            members.iter_mut().filter(|m| m.id == peer.id).for_each(|member| member.role = role);
+            for member in members.iter_mut().filter(|member| member.id == peer.id) {
+                member.role = role;
+            }
         }
         Change::Remove(_) | Change::TransferLeader(_) | Change::LeaveJoint => {}
     }
     members
 }
 
-/// The steps by which the region gets the members `target`, or `None` if there is nobody to lead
-/// it on the way, it is in a joint state now, or no rules apply to it.
+/// The steps that give the region the members `target`. `None` if no peer can lead it meanwhile,
+/// it is in a joint state now, or no rules apply to it.
 pub(super) fn steps_toward(
     cluster: &ClusterInfo<'_>,
     info: &RegionInfo,
@@ -100,9 +111,10 @@ pub(super) fn steps_toward(
     }
     let difference = Difference::between(&info.region.peers, target);
     let mut builder = Builder { cluster, info, target, leads, steps: Vec::new() };
-    match difference.is_simple(target.len()) {
-        true => builder.one_by_one(&difference)?,
-        false => builder.with_joint_consensus(difference)?,
+    if difference.is_simple(target.len()) {
+        builder.one_by_one(&difference)?;
+    } else {
+        builder.with_joint_consensus(difference)?;
     }
     Some(builder.steps)
 }
@@ -124,37 +136,39 @@ impl Builder<'_> {
         }
     }
 
-    /// PD: `allowLeader`.
+    /// Whether a voter leads already, or may receive the leadership. PD: `allowLeader`.
     fn may_lead(&self, peer: &Peer) -> bool {
         peer.role == PeerRole::Voter
             && (peer.store == self.leads || self.cluster.allows_leader(self.info, peer.store))
     }
 
-    /// The voter that leads afterwards: on a store that is not being drained, rather the one that
-    /// leads now, else one that is a voter already. PD: `setTargetLeaderIfNotExist`.
+    /// The store that leads afterwards. It prefers one that is not being drained, then the present
+    /// leader's, then one whose voter is not among `new`. PD: `setTargetLeaderIfNotExist`.
     fn next_leader(&self, new: &[Peer]) -> Option<StoreId> {
-        let able = self.target.iter().filter(|peer| self.may_lead(peer));
-        let best = able.min_by_key(|peer| {
+        let candidates = self.target.iter().filter(|peer| self.may_lead(peer));
+        let best = candidates.min_by_key(|peer| {
             let is_new = new.iter().any(|new| new.id == peer.id);
             (!is_up(self.cluster, peer.store), peer.store != self.leads, is_new, peer.store)
         });
         best.map(|peer| peer.store)
     }
 
-    /// At most one change of membership. The leader hands over before it is removed, and before a
-    /// snapshot would have to come from a store that is being drained.
+    /// Builds the steps for at most one change of membership; `None` if no peer can lead. The
+    /// leader hands over before it is removed, and before a snapshot would have to come from a
+    /// store that is being drained.
     /// PD: `buildStepsWithoutJointConsensus`.
     fn one_by_one(&mut self, difference: &Difference) -> Option<()> {
         let added = difference.add.first();
         if let Some(changed) = added.or(difference.remove.first()) {
             let members = self.info.region.peers.iter();
-            let able = members.filter(|peer| peer.id != changed.id && self.may_lead(peer));
-            let leader = able.min_by_key(|peer| {
+            let candidates = members.filter(|peer| peer.id != changed.id && self.may_lead(peer));
+            let leader = candidates.min_by_key(|peer| {
                 let is_leaving = added.is_some() && !is_up(self.cluster, peer.store);
                 (is_leaving, peer.store != self.leads, peer.store)
             });
             self.transfer_leader(leader?.store);
         }
+
         for peer in &difference.add {
             let learner = Peer { role: PeerRole::Learner, ..*peer };
             self.steps.push(OpStep::AddLearner(learner));
@@ -164,14 +178,16 @@ impl Builder<'_> {
         }
         self.steps.extend(difference.promote.iter().map(|peer| OpStep::PromoteLearner(*peer)));
         self.steps.extend(difference.remove.iter().map(|peer| OpStep::RemovePeer(*peer)));
+
         if let Some(next) = self.next_leader(&difference.add) {
             self.transfer_leader(next);
         }
         Some(())
     }
 
-    /// New members come as learners, all roles change in one joint configuration, old members leave
-    /// as learners. PD: `buildStepsWithJointConsensus`.
+    /// Builds the steps for several changes: new members join as learners, all roles change in one
+    /// joint configuration, and old members leave as learners. `None` if no peer can lead.
+    /// PD: `buildStepsWithJointConsensus`.
     fn with_joint_consensus(&mut self, difference: Difference) -> Option<()> {
         let Difference { add, remove, mut promote, mut demote } = difference;
         for peer in &add {
@@ -184,42 +200,45 @@ impl Builder<'_> {
         demote.extend(remove.iter().filter(|peer| peer.role == PeerRole::Voter));
         sort(&mut promote);
         sort(&mut demote);
-        let next = self.next_leader(&promote)?;
-        let votes = |peers: &[Peer], store: StoreId| {
+
+        let next_leader = self.next_leader(&promote)?;
+        let has_voter = |peers: &[Peer], store: StoreId| {
             peers.iter().any(|peer| peer.store == store && peer.role == PeerRole::Voter)
         };
-        if votes(&self.info.region.peers, next) {
-            self.transfer_leader(next);
+        if has_voter(&self.info.region.peers, next_leader) {
+            self.transfer_leader(next_leader);
         }
-        // The leader goes and its successor is new: only in the joint state can both vote.
-        let is_in_between = !votes(self.target, self.leads);
+
+        // If the leader is replaced by a new peer, the joint state is the only one in which both
+        // vote, so the transfer has to happen there.
+        let transfers_in_joint = !has_voter(self.target, self.leads);
         if !promote.is_empty() || !demote.is_empty() {
             // TiKV enters no joint state for a single change, so that there is none to leave.
-            let is_joint = 1 < promote.len() + demote.len();
-            let (promote_again, demote_again) = (promote.clone(), demote.clone());
-            self.steps.push(OpStep::EnterJoint { promote, demote });
-            if is_in_between {
-                self.transfer_leader(next);
+            let is_joint = promote.len() + demote.len() > 1;
+            self.steps
+                .push(OpStep::EnterJoint { promote: promote.clone(), demote: demote.clone() });
+            if transfers_in_joint {
+                self.transfer_leader(next_leader);
             }
             if is_joint {
-                self.steps
-                    .push(OpStep::LeaveJoint { promote: promote_again, demote: demote_again });
+                self.steps.push(OpStep::LeaveJoint { promote, demote });
             }
         }
-        self.transfer_leader(next);
-        let learner = |peer: &Peer| OpStep::RemovePeer(Peer { role: PeerRole::Learner, ..*peer });
-        self.steps.extend(remove.iter().map(learner));
+
+        self.transfer_leader(next_leader);
+        let removal = |peer: &Peer| OpStep::RemovePeer(Peer { role: PeerRole::Learner, ..*peer });
+        self.steps.extend(remove.iter().map(removal));
         Some(())
     }
 }
 
-/// Whether the store is not on its way out.
+/// Whether the store's state is Up, so that it is neither being drained nor removed.
 fn is_up(cluster: &ClusterInfo<'_>, store: StoreId) -> bool {
     cluster.stores.get(&store).is_some_and(|record| record.state == StoreState::Up)
 }
 
-/// The steps out of a joint configuration that was left over: the leader first becomes one that
-/// stays a voter, on a connected store where there is one.
+/// The steps that leave a left-over joint configuration. A leader that is being demoted first hands
+/// over to a peer that stays a voter, on a connected store if there is one.
 /// PD: `create_operator.go:CreateLeaveJointStateOperator`.
 fn steps_out_of_joint(cluster: &ClusterInfo<'_>, info: &RegionInfo) -> Option<Vec<OpStep>> {
     let with_role = |role: PeerRole| -> Vec<Peer> {
@@ -231,16 +250,17 @@ fn steps_out_of_joint(cluster: &ClusterInfo<'_>, info: &RegionInfo) -> Option<Ve
     let leader = info.leader.and_then(|leader| info.region.peer(leader.id))?;
     let promote = with_role(PeerRole::IncomingVoter);
     let demote = with_role(PeerRole::DemotingVoter);
+
     let mut steps = Vec::new();
     if leader.role == PeerRole::DemotingVoter {
-        let stays = info.region.peers.iter().filter(|peer| {
+        let staying_voters = info.region.peers.iter().filter(|peer| {
             matches!(peer.role, PeerRole::Voter | PeerRole::IncomingVoter)
                 && cluster.stores.contains_key(&peer.store)
         });
-        let to = stays.min_by_key(|peer| {
-            let is_away = cluster.stores[&peer.store].is_disconnected(cluster.now);
+        let to = staying_voters.min_by_key(|peer| {
+            let is_disconnected = cluster.stores[&peer.store].is_disconnected(cluster.now);
             let is_up = is_up(cluster, peer.store);
-            (is_away || !is_up, !is_up, peer.role == PeerRole::IncomingVoter, peer.store)
+            (is_disconnected || !is_up, !is_up, peer.role == PeerRole::IncomingVoter, peer.store)
         });
         steps.push(OpStep::TransferLeader { from: leader.store, to: to?.store });
     }

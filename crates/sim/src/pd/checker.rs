@@ -1,9 +1,9 @@
-//! What a region needs, by its rules: the rule checker.
+//! The rule checker: decides which change a region needs to meet its placement rules.
 //! PD: `pkg/schedule/checker/rule_checker.go`, `joint_state_checker.go`.
 //!
-//! The order is PD's: first a joint state that was left over, then members no rule wants (orphans),
-//! then each rule. Where PD finds nothing it may do, it only logs at debug level; here the reason
-//! is returned, because it is what a reader wants to know.
+//! The order is PD's: first a left-over joint state, then members that no rule wants (orphans),
+//! then each rule. A `Repair` is a change that PD wants to make. Where PD cannot make one, it only
+//! logs at debug level; here the reason is returned as a `Blockage`, so that it can be shown.
 
 use std::cmp::Reverse;
 
@@ -22,7 +22,7 @@ use crate::proto::command::Load;
 use crate::proto::event::{BlockedReason, OperatorName};
 use crate::proto::placement::RuleRole;
 
-/// The change an operator shall bring about.
+/// The goal of an operator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Change {
     /// A new peer.
@@ -38,7 +38,7 @@ pub(super) enum Change {
     },
     /// A member's role becomes this one.
     SetRole(Peer, PeerRole),
-    /// An orphan takes the place and role of a member that goes.
+    /// An orphan takes the place and role of a member, which is removed.
     TakeOver { orphan: Peer, old: Peer },
     /// The peer on this store leads.
     TransferLeader(StoreId),
@@ -72,16 +72,16 @@ impl Change {
     }
 }
 
-/// A change that PD wants, under PD's name for it.
+/// A change that PD wants, with the name of its operator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Repair {
     pub(super) name: OperatorName,
     pub(super) change: Change,
-    /// The event that wrote the rule for whose sake it is done.
+    /// The event that wrote the rule which requires the change.
     pub(super) rule_set_by: Option<EventId>,
 }
 
-/// Why PD leaves one member of a region as it is.
+/// Why PD cannot repair one member of a region.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Blockage {
     pub(super) peer: Peer,
@@ -94,20 +94,22 @@ pub(super) struct Blockage {
 pub(super) enum CheckResult {
     /// Nothing to do, or no leader that could do it.
     Leave,
-    /// The region reaches across the edges of rules, and has to be split there.
+    /// The region crosses the boundaries of rules, and has to be split at these keys.
     Split(Vec<Key>),
     Repair(Repair),
-    /// Something to do when a store has room again.
+    /// A store limit delays the repair until this time.
     Deferred(Millis),
     /// Something is wrong and PD may do nothing about it.
     Blocked(Vec<Blockage>),
 }
 
+/// The state of checking one region.
 struct Check<'a> {
     cluster: &'a ClusterInfo<'a>,
     info: &'a RegionInfo,
     fit: &'a RegionFit<'a>,
     blockages: Vec<Blockage>,
+    /// The earliest time at which the store limits allow a repair that they delay now.
     later: Option<Millis>,
 }
 
@@ -120,10 +122,13 @@ pub(super) fn check(cluster: &ClusterInfo<'_>, info: &RegionInfo) -> CheckResult
     // An operator ended between two steps. TiKV refuses any other change until the joint state is
     // left. PD: `joint_state_checker.go`.
     if info.region.in_joint_state() {
-        let (name, change) = (OperatorName::LeaveJointState, Change::LeaveJoint);
-        return CheckResult::Repair(Repair { name, change, rule_set_by: None });
+        return CheckResult::Repair(Repair {
+            name: OperatorName::LeaveJointState,
+            change: Change::LeaveJoint,
+            rule_set_by: None,
+        });
     }
-    // No single list of rules covers the region: it has keys on both sides of a rule's edge.
+    // No single list of rules covers the region: it has keys on both sides of a rule's boundary.
     let Some(fit) = fit(cluster.rules, cluster.stores, info) else {
         return CheckResult::Split(cluster.rules.edges_inside(&info.region));
     };
@@ -132,31 +137,38 @@ pub(super) fn check(cluster: &ClusterInfo<'_>, info: &RegionInfo) -> CheckResult
     if !fit.rule_fits.iter().any(|fit| fit.rule.role.allows_leader()) {
         return CheckResult::Leave;
     }
+
     let mut check = Check { cluster, info, fit: &fit, blockages: Vec::new(), later: None };
-    let repair = check.fix_orphans();
-    match repair.or_else(|| fit.rule_fits.iter().find_map(|rule_fit| check.fix_rule(rule_fit))) {
-        Some(repair) => CheckResult::Repair(repair),
-        None => match check.later {
-            Some(at) => CheckResult::Deferred(at),
-            None if check.blockages.is_empty() => CheckResult::Leave,
-            None => CheckResult::Blocked(check.blockages),
-        },
+    if let Some(repair) = check.fix_orphans() {
+        return CheckResult::Repair(repair);
+    }
+    for rule_fit in &fit.rule_fits {
+        if let Some(repair) = check.fix_rule(rule_fit) {
+            return CheckResult::Repair(repair);
+        }
+    }
+    match check.later {
+        Some(until) => CheckResult::Deferred(until),
+        None if check.blockages.is_empty() => CheckResult::Leave,
+        None => CheckResult::Blocked(check.blockages),
     }
 }
 
-/// How PD finds the members that the rules selected.
+/// The health of the members that count for a region's rules.
 enum FitHealth {
     /// All there, in the right roles, and healthy.
     Healthy,
-    /// This one is down or its store is silent, and nothing before it is amiss.
+    /// The first problem is this member, which is down or on a disconnected store.
+    /// PD: `pinDownPeer`.
     Pinned(Peer),
     /// Otherwise not healthy.
     Unhealthy,
 }
 
 impl<'a> Check<'a> {
-    /// Members that no rule wants, the orphans. They go once all others are healthy; until then the
-    /// last one is kept, since it may be the only copy that is alive. PD: `fixOrphanPeers`.
+    /// Removes an orphan, a member that no rule wants, once all other members are healthy. Until
+    /// then the last one is kept, since it may be the only copy that is alive.
+    /// PD: `fixOrphanPeers`.
     fn fix_orphans(&mut self) -> Option<Repair> {
         let first = *self.fit.orphans.first()?;
         let knobs = self.cluster.knobs;
@@ -173,12 +185,14 @@ impl<'a> Check<'a> {
             }
             FitHealth::Pinned(_) | FitHealth::Unhealthy => {}
         }
-        if 2 <= self.fit.orphans.len()
+
+        if self.fit.orphans.len() >= 2
             && let Some(repair) = self.surplus_orphan()
             && !knobs.is(OrphanRules::WhenHealthy)
         {
             return Some(repair);
         }
+
         let why = BlockedReason::OrphanKeptWhileUnhealthy;
         for peer in &self.fit.orphans {
             let rule_set_by = self.rule_that_left_out(*peer);
@@ -187,6 +201,7 @@ impl<'a> Check<'a> {
         None
     }
 
+    /// The first problem among the members that count for the rules, in the order of the rules.
     fn fit_health(&self) -> FitHealth {
         for rule_fit in &self.fit.rule_fits {
             if !rule_fit.is_satisfied() {
@@ -204,12 +219,12 @@ impl<'a> Check<'a> {
         FitHealth::Healthy
     }
 
-    /// A healthy orphan in the place of a member whose store is silent.
+    /// Lets a healthy orphan take the place of a lost member, which saves copying the data.
     fn replace_with_orphan(&self, lost: Peer) -> Option<Repair> {
         for orphan in &self.fit.orphans {
-            let is_sick = self.is_unhealthy(orphan) || self.is_on_silent_store(orphan);
-            let store = self.store(orphan);
-            if is_sick || !store.is_some_and(|new| self.fit.can_replace(lost.store, &new.meta)) {
+            let is_unhealthy = self.is_unhealthy(orphan) || self.is_on_silent_store(orphan);
+            let fits = |store: &StoreRecord| self.fit.can_replace(lost.store, &store.meta);
+            if is_unhealthy || !self.store(orphan).is_some_and(fits) {
                 continue;
             }
             let takes_over = Change::TakeOver { orphan: *orphan, old: lost };
@@ -217,24 +232,26 @@ impl<'a> Check<'a> {
                 (PeerRole::Learner, PeerRole::Voter) | (PeerRole::Voter, PeerRole::Learner) => {
                     self.repair(OperatorName::ReplaceDownPeerWithOrphanPeer, takes_over, None)
                 }
-                (now, wanted) if now == wanted && self.sees_disconnected() => {
+                // The orphan has the right role already, so removing the lost member is enough.
+                _ if orphan.role == lost.role && self.sees_disconnected() => {
                     self.remove(OperatorName::RemoveReplacedOrphanPeer, lost)
                 }
-                (_, _) => continue,
+                _ => continue,
             };
         }
         None
     }
 
-    /// Of two or more orphans, an unhealthy one goes even though the Region is not healthy. In
-    /// later releases a second healthy one does, too.
+    /// Of two or more orphans, removes an unhealthy one even though the Region is not healthy.
+    /// Later releases also remove a second healthy one.
     fn surplus_orphan(&self) -> Option<Repair> {
         let knobs = self.cluster.knobs;
         let counts_surplus = || knobs.is(OrphanRules::SurplusToo);
         let removes_healthy = || {
-            0 < self.fit.extra(self.info.region.peers.len()) && counts_surplus()
-                || knobs.is(SecondOrphan::Removed)
+            let has_surplus = self.fit.extra(self.info.region.peers.len()) > 0;
+            (has_surplus && counts_surplus()) || knobs.is(SecondOrphan::Removed)
         };
+
         let mut has_healthy = false;
         for orphan in &self.fit.orphans {
             if self.is_unhealthy(orphan) {
@@ -255,9 +272,9 @@ impl<'a> Check<'a> {
         None
     }
 
-    /// Makes a region meet one rule: first missing members, then those on lost stores, then wrong
-    /// roles, then better places. The first thing to do is all that is done, as a region has one
-    /// operator at a time. PD: `fixRulePeer`.
+    /// The next repair for one rule: first missing members, then those on lost stores, then wrong
+    /// roles, then better locations. Only the first is returned, as a region has one operator at a
+    /// time. PD: `fixRulePeer`.
     fn fix_rule(&mut self, rule_fit: &RuleFit<'_>) -> Option<Repair> {
         if (rule_fit.peers.len() as u64) < rule_fit.rule.count {
             return self.add_rule_peer(rule_fit);
@@ -270,7 +287,7 @@ impl<'a> Check<'a> {
             };
             let is_down = self.info.is_down(peer.id);
             // The leader does not hear from the peer, and PD has not heard from its store for 30
-            // minutes. One of both is not enough: the data would be copied for a short restart.
+            // minutes. Either alone is not enough: the data would be copied for a short restart.
             if is_down && store.is_down(self.cluster.now) {
                 return self.replace(OperatorName::ReplaceRuleDownPeer, rule_fit, *peer);
             }
@@ -294,13 +311,13 @@ impl<'a> Check<'a> {
         }
     }
 
-    /// A TiFlash learner that the region lacks comes before the peer on an Offline store: to take a
-    /// store offline may last hours. PD: `fixMissingTiFlashLearnerPeer`.
+    /// Adds a missing TiFlash learner before a peer is moved off an Offline store, since draining
+    /// a store may take hours. PD: `fixMissingTiFlashLearnerPeer`.
     fn add_missing_learner(&self) -> Option<Repair> {
-        let lacks = |fit: &&RuleFit<'_>| {
+        let lacks_learner = |fit: &&RuleFit<'_>| {
             fit.rule.engine() == Engine::TiFlash && (fit.peers.len() as u64) < fit.rule.count
         };
-        let rule_fit = self.fit.rule_fits.iter().find(lacks)?;
+        let rule_fit = self.fit.rule_fits.iter().find(lacks_learner)?;
         if self.cluster.knobs.is(MissingLearner::AfterOfflinePeer) {
             return None;
         }
@@ -314,6 +331,8 @@ impl<'a> Check<'a> {
         }
     }
 
+    /// Adds a member for a rule that has too few. If no store can take one, frees a member that
+    /// counts for another rule, waits for a store limit, or records a blockage. PD: `addRulePeer`.
     fn add_rule_peer(&mut self, rule_fit: &RuleFit<'_>) -> Option<Repair> {
         let rule = rule_fit.rule;
         let target = self.cluster.target(self.info, rule, &rule_fit.stores);
@@ -326,43 +345,50 @@ impl<'a> Check<'a> {
         {
             return self.replace(OperatorName::ReplaceRuleSwapFitPeer, other, peer);
         }
-        if let StoreChoice::Deferred(at) = target {
-            return self.wait_until(at);
+        if let StoreChoice::Deferred(until) = target {
+            return self.wait_until(until);
         }
-        // The missing member has no name yet: show the one that is in its way, else the leader.
-        let in_the_way = self.fit.orphans.first().copied();
-        if let Some(peer) = in_the_way.or(self.info.leader) {
+
+        // A blockage needs a peer, and the missing one has none: use an orphan, else the leader.
+        let orphan = self.fit.orphans.first().copied();
+        if let Some(peer) = orphan.or(self.info.leader) {
             let why = BlockedReason::NoStoreToAdd;
             self.blockages.push(Blockage { peer, why, rule_set_by: rule.set_by });
         }
         None
     }
 
-    /// A member that the rule could have, but that counts for another, which has all it wants.
-    /// Elsewhere it may be replaced more easily than here one is added (pd#7185).
+    /// A member that suits `rule_fit`'s rule but counts for another, satisfied rule, with that
+    /// rule. Replacing it there may be possible where adding a member here is not (pd#7185).
     fn counts_elsewhere(&self, rule_fit: &RuleFit<'_>) -> Option<(&'a RuleFit<'a>, Peer)> {
-        self.info.region.peers.iter().find_map(|peer| {
+        for peer in &self.info.region.peers {
             let suits = self.store(peer).is_some_and(|store| rule_fit.rule.admits(&store.meta));
-            let other = self.fit.rule_on(peer.store).filter(|other| {
-                suits && other.is_satisfied() && !std::ptr::eq(other.rule, rule_fit.rule)
-            });
-            Some((other?, *peer))
-        })
+            if suits
+                && let Some(other) = self.fit.rule_on(peer.store)
+                && other.is_satisfied()
+                && !std::ptr::eq(other.rule, rule_fit.rule)
+            {
+                return Some((other, *peer));
+            }
+        }
+        None
     }
 
+    /// Moves the member `old` to another store, or records why that is not possible now.
     fn replace(&mut self, name: OperatorName, rule_fit: &RuleFit<'_>, old: Peer) -> Option<Repair> {
         let rule = rule_fit.rule;
-        let mut beside = rule_fit.stores.clone();
-        // A single member is compared with itself. PD: `SelectStoreToFix`.
-        if 1 < beside.len() || self.cluster.knobs.is(SingleReplica::Stuck) {
-            beside.retain(|store| store.id != old.store);
+        let mut other_stores = rule_fit.stores.clone();
+        // The new store is compared with the rule's other stores, or with the old one if there is
+        // no other. PD: `SelectStoreToFix`.
+        if other_stores.len() > 1 || self.cluster.knobs.is(SingleReplica::Stuck) {
+            other_stores.retain(|store| store.id != old.store);
         }
-        match self.cluster.target(self.info, rule, &beside) {
+        match self.cluster.target(self.info, rule, &other_stores) {
             StoreChoice::Store(store) => {
                 let change = Change::Replace { old, store, role: rule.role.peer_role() };
                 self.repair(name, change, None)
             }
-            StoreChoice::Deferred(at) => self.wait_until(at),
+            StoreChoice::Deferred(until) => self.wait_until(until),
             StoreChoice::Nowhere => {
                 let why = BlockedReason::NoStoreToReplace;
                 self.blockages.push(Blockage { peer: old, why, rule_set_by: None });
@@ -371,7 +397,8 @@ impl<'a> Check<'a> {
         }
     }
 
-    /// PD: `fixLooseMatchPeer`.
+    /// Gives a member the role that its rule asks for, by a promotion, a demotion or a leader
+    /// transfer. PD: `fixLooseMatchPeer`.
     fn fix_role(&self, rule_fit: &RuleFit<'_>, peer: Peer) -> Option<Repair> {
         let rule = rule_fit.rule;
         let can_lead = |peer: &&Peer| {
@@ -392,8 +419,10 @@ impl<'a> Check<'a> {
                 (OperatorName::FixPeerRole, Change::SetRole(peer, PeerRole::Voter))
             }
             RuleRole::Leader => {
-                let to = Some(&peer).filter(can_lead)?.store;
-                (OperatorName::FixLeaderRole, Change::TransferLeader(to))
+                if !can_lead(&&peer) {
+                    return None;
+                }
+                (OperatorName::FixLeaderRole, Change::TransferLeader(peer.store))
             }
             RuleRole::Voter | RuleRole::Follower => {
                 let to = self.info.region.peers.iter().find(can_lead)?.store;
@@ -403,13 +432,16 @@ impl<'a> Check<'a> {
         self.repair(name, change, rule.set_by)
     }
 
-    /// Moves the member that is nearest to the others to a place that is farther away, if there is
-    /// one. PD: `fixBetterLocation`, `getBetterLocation`.
+    /// Moves the least isolated member, by location labels, to a store that is farther from the
+    /// others, if there is one. PD: `fixBetterLocation`, `getBetterLocation`.
     fn improve_location(&mut self, rule_fit: &RuleFit<'_>) -> Option<Repair> {
         let rule = rule_fit.rule;
         if rule.location_labels.is_empty() {
             return None;
         }
+
+        // Of equally close members, prefer one whose store limit allows a removal, then the one on
+        // the fullest store.
         let ClusterInfo { now, limits, stores, rules, .. } = *self.cluster;
         let size = self.info.approximate_size_mib;
         let nearest = rule_fit.stores.iter().min_by_key(|store| {
@@ -419,29 +451,33 @@ impl<'a> Check<'a> {
             (distance, now < room_at, Reverse(score), store.id)
         });
         let nearest = *nearest?;
+
+        // The new store is compared with the members of the same engine, under rules of this role.
         let rules = rules.for_region(&self.info.region)?;
-        let counts_beside = |store: &&StoreMeta| {
-            let mut alike = rules.iter().filter(|other| other.role == rule.role);
+        let is_comparable = |store: &&StoreMeta| {
+            let mut same_role = rules.iter().filter(|other| other.role == rule.role);
             store.engine == nearest.engine
                 && store.id != nearest.id
-                && alike.any(|other| other.admits(store))
+                && same_role.any(|other| other.admits(store))
         };
         let members = self.info.region.peers.iter().filter_map(|peer| self.store(peer));
-        let beside: Vec<_> = members.map(|store| &store.meta).filter(counts_beside).collect();
-        let farther = 1 + distance_of(nearest, rule, &beside);
-        match self.cluster.farther_target(self.info, rule, &beside, farther) {
+        let other_stores: Vec<_> = members.map(|store| &store.meta).filter(is_comparable).collect();
+        let min_distance = 1 + distance_of(nearest, rule, &other_stores);
+
+        match self.cluster.farther_target(self.info, rule, &other_stores, min_distance) {
             StoreChoice::Store(store) => {
                 let old = self.info.region.peer_on(nearest.id)?;
                 let change = Change::Replace { old, store, role: rule.role.peer_role() };
                 self.repair(OperatorName::MoveToBetterLocation, change, rule.set_by)
             }
-            StoreChoice::Deferred(at) => self.wait_until(at),
+            StoreChoice::Deferred(until) => self.wait_until(until),
             StoreChoice::Nowhere => None,
         }
     }
 
-    fn wait_until(&mut self, at: Millis) -> Option<Repair> {
-        self.later = Some(self.later.map_or(at, |known| known.min(at)));
+    /// Notes that a store limit delays a repair until `until`. There is no repair now.
+    fn wait_until(&mut self, until: Millis) -> Option<Repair> {
+        self.later = Some(self.later.map_or(until, |earlier| earlier.min(until)));
         None
     }
 
@@ -449,13 +485,13 @@ impl<'a> Check<'a> {
         self.repair(name, Change::Remove(peer), self.rule_that_left_out(peer))
     }
 
-    /// The repair, if nothing keeps an operator from being made of it. Otherwise PD goes on.
+    /// The repair, if an operator can be built for it. Otherwise the checker tries the next thing.
     fn repair(&self, name: OperatorName, change: Change, rule: Option<EventId>) -> Option<Repair> {
         steps_of(self.cluster, self.info, change, PeerId(0))?;
         Some(Repair { name, change, rule_set_by: rule })
     }
 
-    /// The last writing of the rules that have no place for this member: it made it an orphan.
+    /// The latest write of a rule that admits this member's store: it made the member an orphan.
     fn rule_that_left_out(&self, peer: Peer) -> Option<EventId> {
         let store = self.store(&peer)?;
         let rules = self.fit.rule_fits.iter().map(|fit| fit.rule);
@@ -470,6 +506,7 @@ impl<'a> Check<'a> {
         self.info.is_down(peer.id) || self.info.is_pending(peer.id)
     }
 
+    /// Whether this release treats a peer on a disconnected store as unhealthy.
     fn sees_disconnected(&self) -> bool {
         self.cluster.knobs.is(DisconnectedPeers::Unhealthy)
     }
@@ -484,7 +521,7 @@ impl<'a> Check<'a> {
         })
     }
 
-    /// Not heard from for 20 s, or without record.
+    /// Whether the peer's store has been silent for 20 s, or has no record.
     fn is_disconnected(&self, peer: &Peer) -> bool {
         self.store(peer).is_none_or(|store| store.is_disconnected(self.cluster.now))
     }

@@ -1,5 +1,6 @@
-//! What people ask of PD: each command is checked in full before anything changes, so that a
-//! refusal leaves no trace. PD: `server/handler.go`, `server/cluster/cluster.go`.
+//! The commands that users give PD. Each is checked in full (`Pd::check`) before anything changes
+//! (`Pd::carry_out`), so that a refusal leaves no trace.
+//! PD: `server/handler.go`, `server/cluster/cluster.go`.
 
 use super::Pd;
 use super::builder::steps_of;
@@ -8,8 +9,7 @@ use super::identity::Identity;
 use super::leader::{LEASE_MS, PdState, RESIGN_MS};
 use super::operator::Priority;
 use super::region_tree::RegionInfo;
-use super::scheduling::{Plan, brief};
-use super::steps::OpStep;
+use super::scheduling::Plan;
 use super::store_life::Deletion;
 use super::stores::{StoreRecord, Weights};
 use super::unsafe_recovery::RecoveryRequest;
@@ -97,10 +97,12 @@ impl Pd {
             }
             PdCommand::SetReplication(_) | PdCommand::SetHaltScheduling(_) => Ok(()),
             PdCommand::Set(setting) => Ok(self.config.check(*setting)?),
-            PdCommand::SetStoreLimit { store, .. } => {
-                let unknown = store.filter(|store| !self.stores.contains_key(store));
-                unknown.map_or(Ok(()), |store| Err(Refusal::NoStoreToLimit(store)))
+            PdCommand::SetStoreLimit { store: Some(store), .. }
+                if !self.stores.contains_key(store) =>
+            {
+                Err(Refusal::NoStoreToLimit(*store))
             }
+            PdCommand::SetStoreLimit { .. } => Ok(()),
             PdCommand::AddScheduler(scheduler) => self.check_add_scheduler(*scheduler),
             PdCommand::RemoveScheduler(scheduler) => self.check_remove_scheduler(*scheduler),
             PdCommand::RemoveEvictLeader => {
@@ -123,7 +125,7 @@ impl Pd {
         }
     }
 
-    /// Carries out a command that was checked at this very state. `cause` is its event.
+    /// Carries out a command that has passed `check` in this same state. `cause` is its event.
     pub(crate) fn carry_out(
         &mut self,
         now: Millis,
@@ -160,8 +162,8 @@ impl Pd {
             // `pd-recover` only writes to PD's storage. PD reads it at its next start. PD:
             // `tools/pd-recover/main.go:recoverFromNewPDCluster`.
             PdCommand::RebuildPd { cluster_id, alloc_id } => {
-                let (cluster_id, alloc_id) = (*cluster_id, *alloc_id);
-                self.disk.identity = Identity::Given { cluster_id, alloc_id };
+                self.disk.identity =
+                    Identity::Given { cluster_id: *cluster_id, alloc_id: *alloc_id };
             }
             // The answer "Success!" means that the recovery has begun, not that it has succeeded.
             PdCommand::RemoveFailedStores { stores, auto_detect, timeout_s, options } => {
@@ -220,16 +222,16 @@ impl Pd {
                     self.patrol.resume(now);
                 }
             }
-            // Without a store it is the limit of all. PD: `server/handler.go:{SetStoreLimit,
+            // Without a store, the limit applies to all. PD: `server/handler.go:{SetStoreLimit,
             // SetAllStoresLimit}`.
             PdCommand::SetStoreLimit { store, labels, per_minute, load } => {
-                let all = self.stores.keys().filter(|id| store.is_none_or(|store| store == **id));
-                let all = all.filter(|id| {
-                    labels.iter().all(|(key, value)| self.stores[id].meta.label(key) == value)
-                });
-                for (id, kind) in all.flat_map(|id| Load::ALL.map(|kind| (*id, kind))) {
-                    if load.is_none_or(|load| load == kind) {
-                        self.limits.set(id, kind, *per_minute);
+                for (id, record) in &self.stores {
+                    let is_selected = store.is_none_or(|store| store == *id)
+                        && labels.iter().all(|(key, value)| record.meta.label(key) == value);
+                    for kind in Load::ALL {
+                        if is_selected && load.is_none_or(|load| load == kind) {
+                            self.limits.set(*id, kind, *per_minute);
+                        }
                     }
                 }
             }
@@ -267,6 +269,7 @@ impl Pd {
         self.patrol.mark(now, region, Some(cause));
     }
 
+    /// Whether this release is older than the one that introduced the commands `needed`.
     fn lacks(&self, needed: PdCommands) -> bool {
         self.knobs.decide(|offered: PdCommands| offered < needed)
     }
@@ -278,12 +281,13 @@ impl Pd {
         what: &'static str,
         since: &'static str,
     ) -> Result<(), ConfigFault> {
-        match self.lacks(needed) {
-            true => Err(ConfigFault::NotInRelease { what, since }),
-            false => Ok(()),
+        if self.lacks(needed) {
+            return Err(ConfigFault::NotInRelease { what, since });
         }
+        Ok(())
     }
 
+    /// Checks `pd-ctl operator add`.
     fn check_operator(&self, now: Millis, operator: AddOperator) -> Result<(), Refusal> {
         match operator {
             AddOperator::RemovePeer { region, store } => self.check_remove_peer(now, region, store),
@@ -303,7 +307,7 @@ impl Pd {
         }
     }
 
-    /// Makes the operator that a person asks for, in the place of a less important one.
+    /// Creates the operator that a user asks for, in place of a running one of lower priority.
     /// PD: `handler.go:HandleOperatorCreation`.
     fn add_operator(
         &mut self,
@@ -340,6 +344,7 @@ impl Pd {
         self.admin(now, region, name, change, cause, events);
     }
 
+    /// Checks `operator add remove-peer`.
     fn check_remove_peer(
         &self,
         now: Millis,
@@ -352,6 +357,7 @@ impl Pd {
         self.check_admin(info)
     }
 
+    /// Checks `operator add add-peer` and `add-learner`.
     fn check_add_peer(
         &self,
         now: Millis,
@@ -368,6 +374,7 @@ impl Pd {
         self.check_admin(info)
     }
 
+    /// Checks `operator add transfer-peer`.
     fn check_transfer_peer(
         &self,
         now: Millis,
@@ -375,9 +382,12 @@ impl Pd {
         from: StoreId,
         to: StoreId,
     ) -> Result<(), Refusal> {
-        let (info, peer) = (self.info(region)?, self.member(region, from)?);
+        let info = self.info(region)?;
+        let peer = self.member(region, from)?;
         self.check_target(now, to, peer.role)?;
-        if let Some(there) = info.region.peer_on(to).filter(|there| there.store != from) {
+        if to != from
+            && let Some(there) = info.region.peer_on(to)
+        {
             let fault = BuildFault::AlreadyThere { role: peer.role, there };
             return Err(Refusal::CannotBuild { region, fault });
         }
@@ -385,7 +395,7 @@ impl Pd {
         self.check_admin(info)
     }
 
-    /// Whether PD finds the steps for a change. PD: `builder.go:NewBuilder` and `Build`.
+    /// Checks that an operator can be built for a change. PD: `builder.go:NewBuilder` and `Build`.
     fn check_buildable(
         &self,
         now: Millis,
@@ -403,7 +413,7 @@ impl Pd {
         Err(Refusal::CannotBuild { region: info.id(), fault })
     }
 
-    /// Whether a store may get a peer by hand. PD: `handler.go:checkStoreState`.
+    /// Checks that a user may add a peer on a store. PD: `handler.go:checkStoreState`.
     fn check_target(&self, now: Millis, store: StoreId, role: PeerRole) -> Result<(), Refusal> {
         let record = self.record(store)?;
         if record.state == StoreState::Tombstone {
@@ -418,33 +428,33 @@ impl Pd {
         }
     }
 
+    /// Checks `operator add transfer-leader`.
     fn check_transfer_leader(&self, region: RegionId, store: StoreId) -> Result<(), Refusal> {
         let info = self.info(region)?;
         let voter = info.region.peer_on(store).filter(|peer| peer.role != PeerRole::Learner);
         let voter = voter.ok_or(Refusal::NoVoterOnStore { region, store })?;
         let fault = match info.leader {
-            None => Some(BuildFault::NoLeader),
+            None => BuildFault::NoLeader,
             Some(_) if info.is_down(voter.id) || info.is_pending(voter.id) => {
-                Some(BuildFault::Unhealthy(store))
+                BuildFault::Unhealthy(store)
             }
-            Some(leader) => (leader.store == store).then_some(BuildFault::NoStep),
+            Some(leader) if leader.store == store => BuildFault::NoStep,
+            Some(_) => return self.check_admin(info),
         };
-        match fault {
-            Some(fault) => Err(Refusal::CannotBuild { region, fault }),
-            None => self.check_admin(info),
-        }
+        Err(Refusal::CannotBuild { region, fault })
     }
 
-    /// An operator asked for takes the place of any other but one that was asked for too. Store
-    /// limits do not hold it back. PD: `operator_controller.go:ExceedStoreLimit`.
+    /// Checks that a user's operator may replace the region's running one: it replaces any but an
+    /// urgent one. Store limits do not apply to it. PD: `operator_controller.go:ExceedStoreLimit`.
     pub(super) fn check_admin(&self, info: &RegionInfo) -> Result<(), Refusal> {
         let running = self.operators.get(info.id());
-        match running.is_some_and(|operator| operator.priority == Priority::Urgent) {
-            true => Err(Refusal::OperatorExists(info.id())),
-            false => Ok(()),
+        if running.is_some_and(|operator| operator.priority == Priority::Urgent) {
+            return Err(Refusal::OperatorExists(info.id()));
         }
+        Ok(())
     }
 
+    /// Starts a user's operator for a change of members, in place of the running one.
     fn admin(
         &mut self,
         now: Millis,
@@ -456,10 +466,11 @@ impl Pd {
     ) {
         self.end_operator(now, region, OperatorEnd::Replaced, Some(cause), events);
         let steps = self.steps_for(now, region, change).expect("checked: a member can lead");
-        let plan = Plan { name, brief: brief(change), steps, change: Some(change) };
+        let plan = Plan::for_change(name, change, steps);
         self.start(now, region, plan, vec![cause], events);
     }
 
+    /// Starts a user's operator for a leader transfer, in place of the running one.
     fn transfer_leader(
         &mut self,
         now: Millis,
@@ -471,12 +482,7 @@ impl Pd {
         self.end_operator(now, region, OperatorEnd::Replaced, Some(cause), events);
         let info = self.regions.get(region).expect("checked: the region is in the cache");
         let from = info.leader.expect("checked: it has a leader").store;
-        let plan = Plan {
-            name: OperatorName::AdminTransferLeader,
-            brief: format!("transfer leader: store {from} to {to}"),
-            steps: vec![OpStep::TransferLeader { from, to }],
-            change: None,
-        };
+        let plan = Plan::for_leader_transfer(OperatorName::AdminTransferLeader, from, to);
         self.start(now, region, plan, vec![cause], events);
     }
 

@@ -1,4 +1,4 @@
-//! One decision of PD by itself, for those who hold the model against PD's own decisions.
+//! Runs the rule checker on one Region, for comparison with the real PD.
 
 use crate::base::sorted::SortedMap;
 use std::sync::Arc;
@@ -20,12 +20,12 @@ use crate::proto::event::OperatorName;
 use crate::proto::placement::Rule;
 use crate::proto::setting::ScheduleConfig;
 
-/// What PD knows when it decides about a region.
+/// The state of PD that the rule checker decides by.
 pub struct Situation {
     pub now: Millis,
     pub knobs: Knobs,
     pub stores: StoreTable,
-    /// How many MiB they hold.
+    /// The size of each store's regions.
     pub held_mib: SortedMap<StoreId, u64>,
     /// The placement rules, of which one has to cover each key.
     pub rules: Vec<Rule>,
@@ -34,6 +34,7 @@ pub struct Situation {
 impl Situation {
     /// The operator that PD makes next for the region, if any; a new peer has the id 1.
     pub fn next_operator(&self, info: &RegionInfo) -> Option<(OperatorName, Vec<OpStep>)> {
+        // Store sizes are read from the region cache, so give each store one region of its size.
         let mut regions = RegionTree::default();
         for (store, mib) in &self.held_mib {
             let key = |id: u64| Key::new(&id.to_be_bytes());
@@ -47,6 +48,7 @@ impl Situation {
             };
             regions.put(RegionInfo::unreported(Arc::new(region), *mib));
         }
+
         let cluster = ClusterInfo {
             now: self.now,
             stores: &self.stores,

@@ -1,4 +1,6 @@
-//! How well a region's members fit its rules. PD: `pkg/schedule/placement/fit.go`.
+//! Assigns a region's members to its placement rules. PD: `pkg/schedule/placement/fit.go`.
+//!
+//! The result is the region's fit. A member that no rule needs is an orphan.
 
 use std::cmp::Reverse;
 use std::sync::Arc;
@@ -15,7 +17,7 @@ use crate::proto::placement::Rule;
 /// How the members of a region are divided among its rules.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RegionFit<'a> {
-    /// One entry a rule, in the order in which rules are applied.
+    /// One entry for each rule, in the order in which rules are applied.
     pub rule_fits: Vec<RuleFit<'a>>,
     /// Members no rule has a place for, healthy ones first, then by id.
     pub orphans: Vec<Peer>,
@@ -33,7 +35,7 @@ pub struct RuleFit<'a> {
 }
 
 impl RuleFit<'_> {
-    /// As many members as wanted, all of the wanted role; whether they live is another question.
+    /// Whether the rule has all its members, in the right roles. Their health does not matter.
     pub fn is_satisfied(&self) -> bool {
         self.peers.len() as u64 == self.rule.count && self.different_role.is_empty()
     }
@@ -56,32 +58,38 @@ impl<'a> RegionFit<'a> {
         (members as u64).saturating_sub(wanted)
     }
 
-    /// Whether `new` can do what the member on `old` does, and the members are no nearer to each
-    /// other then. PD: `RegionFit.Replace`.
+    /// Whether the store `new` can replace the member on `old` without breaking its rule or
+    /// lowering the members' isolation. PD: `RegionFit.Replace`.
     pub(super) fn can_replace(&self, old: StoreId, new: &StoreMeta) -> bool {
         let Some(fit) = self.rule_on(old) else { return false };
         if self.rule_on(new.id).is_some_and(|other| other.rule.role == fit.rule.role) {
             return true;
         }
-        let stores = fit.stores.iter().map(|store| if store.id == old { new } else { *store });
+
+        let replace = |store: &&'a StoreMeta| if store.id == old { new } else { *store };
         let labels = &fit.rule.location_labels;
-        fit.rule.admits(new)
-            && isolation(&fit.stores, labels) <= isolation(&stores.collect::<Vec<_>>(), labels)
+        fit.rule.admits(new) && {
+            let stores_after: Vec<&StoreMeta> = fit.stores.iter().map(replace).collect();
+            isolation(&stores_after, labels) >= isolation(&fit.stores, labels)
+        }
     }
 }
 
-/// How far the stores are from each other, all in all. PD: `isolationScore`.
+/// The sum of the distances, by location labels, between all pairs of stores. PD: `isolationScore`.
 fn isolation(stores: &[&StoreMeta], location_labels: &[String]) -> u64 {
-    let nearer = |(at, store): (usize, &&StoreMeta)| -> u64 {
-        stores[..at].iter().map(|other| store.distance(other, location_labels)).sum()
-    };
-    match location_labels.is_empty() {
-        true => 0,
-        false => stores.iter().enumerate().map(nearer).sum(),
+    if location_labels.is_empty() {
+        return 0;
     }
+    let mut score = 0;
+    for (index, store) in stores.iter().enumerate() {
+        for other in &stores[..index] {
+            score += store.distance(other, location_labels);
+        }
+    }
+    score
 }
 
-/// How alive its leader believes a member to be. PD: `fit.go:stateScore`.
+/// Ranks a member by its leader's report: down, pending or healthy. PD: `fit.go:stateScore`.
 fn health(info: &RegionInfo, peer: &Peer) -> u8 {
     if info.is_down(peer.id) {
         0
@@ -104,100 +112,117 @@ pub(super) fn fit<'a>(
     let rules = rules.for_region(&info.region)?;
     let mut peers = info.region.peers.clone();
     peers.order_by_key(|peer| (Reverse(health(info, peer)), peer.id));
-    let members = peers.iter().map(|peer| {
-        let store = stores.get(&peer.store).map(|record| &record.meta);
-        (*peer, store, info.is_leader(peer.id))
+    let candidates = peers.iter().map(|peer| FitCandidate {
+        peer: *peer,
+        store: stores.get(&peer.store).map(|record| &record.meta),
+        is_leader: info.is_leader(peer.id),
     });
-    let members = Members(members.collect());
+    let members = Members(candidates.collect());
+
     let choices = members.divide(rules, members.all(), &mut Divisions::new());
-    let taken = choices.iter().fold(0, |taken, choice| taken | choice.members);
     let rule_fits = rules.iter().zip(&choices).map(|(rule, choice)| {
         let has_role = |peer: &Peer| rule.role.accepts(peer.role, info.is_leader(peer.id));
-        let peers: Vec<Peer> = members.of(choice.members).map(|member| member.0).collect();
+        let peers: Vec<Peer> = members.of(choice.members).map(|member| member.peer).collect();
         RuleFit {
             rule,
             different_role: peers.iter().filter(|peer| !has_role(peer)).copied().collect(),
-            stores: members.of(choice.members).filter_map(|member| member.1).collect(),
+            stores: members.of(choice.members).filter_map(|member| member.store).collect(),
             peers,
         }
     });
     let rule_fits = rule_fits.collect();
-    let orphans = members.of(!taken).map(|member| member.0).collect();
+
+    let taken = choices.iter().fold(0, |taken, choice| taken | choice.members);
+    let orphans = members.of(!taken).map(|member| member.peer).collect();
     Some(RegionFit { rule_fits, orphans })
 }
 
 /// Members beyond this number count for no rule.
 pub(crate) const MOST_FITTED: usize = u64::BITS as usize;
 
-/// The members of a region in the order in which they are preferred: with its store, if PD has a
-/// record of it, and whether it leads. A set of them is a number with a bit for each.
-struct Members<'a>(Vec<(Peer, Option<&'a StoreMeta>, bool)>);
+/// A member of the region that is being fitted.
+struct FitCandidate<'a> {
+    peer: Peer,
+    /// `None` if PD has no record of the store.
+    store: Option<&'a StoreMeta>,
+    is_leader: bool,
+}
+
+/// The members of a region in order of preference. A set of them is a bit mask by their indexes.
+struct Members<'a>(Vec<FitCandidate<'a>>);
 
 /// The members that count for a rule, and how good a choice they are.
 #[derive(Clone, Copy)]
 struct Choice {
     members: u64,
-    /// How many there are, how many have the right role, how far they are from each other.
+    /// Their number, the number with the right role, and their isolation; compared in this order.
     /// PD: `compareRuleFit`.
     score: (u32, u32, u64),
 }
 
-/// The best choices found so far, by the number of rules and the members that were left. Without
-/// them, many rules for the same stores would be tried with every order of the members.
+/// Memoized best choices, by the number of rules left and the set of free members. Without it, many
+/// rules for the same stores would be tried with every order of the members.
 type Divisions = SortedMap<(usize, u64), Vec<Choice>>;
 
 impl<'a> Members<'a> {
+    /// The set of all members.
     fn all(&self) -> u64 {
         self.0.iter().take(MOST_FITTED).fold(0, |all, _| all << 1 | 1)
     }
 
-    fn of(&self, set: u64) -> impl Iterator<Item = &(Peer, Option<&'a StoreMeta>, bool)> {
-        let first = self.0.iter().take(MOST_FITTED).enumerate();
-        first.filter(move |(at, _)| set >> at & 1 == 1).map(|(_, member)| member)
+    /// The members in a set.
+    fn of(&self, set: u64) -> impl Iterator<Item = &FitCandidate<'a>> {
+        let members = self.0.iter().take(MOST_FITTED).enumerate();
+        members.filter(move |(index, _)| set >> index & 1 == 1).map(|(_, member)| member)
     }
 
-    /// The best choice for each rule from the `free` members. What an earlier rule gets counts more
-    /// than what a later one does; of choices that are alike, the first is taken.
+    /// The best choice for each rule from the set `free`, by backtracking. An earlier rule's score
+    /// outweighs all later ones; of equal choices, the first is taken.
     /// PD: `fitRule`, `compareBest`.
     fn divide(&self, rules: &[Arc<Rule>], free: u64, solved: &mut Divisions) -> Vec<Choice> {
-        let Some((rule, others)) = rules.split_first() else { return Vec::new() };
+        let Some((rule, later_rules)) = rules.split_first() else { return Vec::new() };
         if let Some(best) = solved.get(&(rules.len(), free)) {
             return best.clone();
         }
-        let suits = |at: usize| self.0[at].1.is_some_and(|store| rule.admits(store));
-        let suitable =
-            (0..self.0.len().min(MOST_FITTED)).filter(|at| free >> at & 1 == 1 && suits(*at));
-        let suitable = suitable.fold(0, |set, at| set | 1 << at);
+
+        let mut suitable = 0;
+        for (index, member) in self.0.iter().take(MOST_FITTED).enumerate() {
+            let is_free = free >> index & 1 == 1;
+            if is_free && member.store.is_some_and(|store| rule.admits(store)) {
+                suitable |= 1 << index;
+            }
+        }
+
         let mut best: Vec<Choice> = Vec::new();
         for members in combinations(suitable, rule.count) {
             let choice = self.choice(rule, members);
-            if best.first().is_some_and(|known| choice.score < known.score) {
+            if best.first().is_some_and(|best_first| choice.score < best_first.score) {
                 continue;
             }
-            let mut choices = self.divide(others, free & !members, solved);
+            let mut choices = self.divide(later_rules, free & !members, solved);
             choices.insert(0, choice);
             if best.is_empty() || scores(&best).lt(scores(&choices)) {
                 best = choices;
             }
         }
-        if 2 < rules.len() {
+        if rules.len() > 2 {
             solved.insert((rules.len(), free), best.clone());
         }
         best
     }
 
+    /// Scores the set `members` for a rule.
     fn choice(&self, rule: &Rule, members: u64) -> Choice {
-        let right =
-            self.of(members).filter(|(peer, _, leads)| rule.role.accepts(peer.role, *leads));
-        let right = right.count() as u32;
-        let isolation = match rule.location_labels.is_empty() {
-            true => 0,
-            false => {
-                let stores: Vec<_> = self.of(members).filter_map(|member| member.1).collect();
-                isolation(&stores, &rule.location_labels)
-            }
+        let has_role =
+            |member: &&FitCandidate| rule.role.accepts(member.peer.role, member.is_leader);
+        let with_role = self.of(members).filter(has_role).count() as u32;
+        let isolation = if rule.location_labels.is_empty() {
+            0
+        } else {
+            let stores: Vec<_> = self.of(members).filter_map(|member| member.store).collect();
+            isolation(&stores, &rule.location_labels)
         };
-        Choice { members, score: (members.count_ones(), right, isolation) }
+        Choice { members, score: (members.count_ones(), with_role, isolation) }
     }
 }
 
@@ -205,20 +230,24 @@ fn scores(choices: &[Choice]) -> impl Iterator<Item = (u32, u32, u64)> {
     choices.iter().map(|choice| choice.score)
 }
 
-/// Beyond so many members PD's search would take too long here, and only the first ones are tried.
+/// With more members PD's search would take too long here, so only the first combination is tried.
 const MOST_COMBINED: u32 = 12;
 
-/// All sets of so many members, or of all if there are fewer; those preferred come first.
+/// All subsets of the bit mask `members` with `count` bits, or with all if it has fewer. They
+/// ascend, so that those with the preferred members come first.
 fn combinations(members: u64, count: u64) -> impl Iterator<Item = u64> {
     let count = u32::try_from(count).unwrap_or(u32::MAX).min(members.count_ones());
+    // The smallest subset: drop the highest bits.
     let mut first = members;
-    while count < first.count_ones() {
+    while first.count_ones() > count {
         first &= !(1 << first.ilog2());
     }
-    let most = if members.count_ones() <= MOST_COMBINED { usize::MAX } else { 1 };
-    // The next larger number whose bits are all in `members`.
+
+    let limit = if members.count_ones() <= MOST_COMBINED { usize::MAX } else { 1 };
+    // The next larger number whose bits are all in `members`; it wraps to 0 after the last.
     let next = move |set: &u64| Some(set.wrapping_sub(members) & members).filter(|set| *set != 0);
-    std::iter::successors(Some(first), next).filter(move |set| set.count_ones() == count).take(most)
+    let subsets = std::iter::successors(Some(first), next);
+    subsets.filter(move |set| set.count_ones() == count).take(limit)
 }
 
 #[cfg(test)]

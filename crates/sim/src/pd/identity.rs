@@ -1,7 +1,7 @@
-//! Whose PD it is. What PD knows may be lost with all its disks; `pd-recover` then gives a new PD
-//! the old one's cluster id and a floor for its ids, and the stores bring the rest: their records
-//! when they start, their regions with heartbeats. Placement rules, `max-replicas`, the states of
-//! stores and DR Auto-Sync come back from nowhere.
+//! PD's cluster id, and rebuilding PD after the loss of all its disks. `pd-recover` gives a new PD
+//! the old one's cluster id and a floor for its ids. The stores bring the rest: their records when
+//! they start, and their regions with heartbeats. Placement rules, `max-replicas`, the states of
+//! stores and DR Auto-Sync are lost.
 //! PD: `tools/pd-recover/main.go:recoverFromNewPDCluster`.
 
 use super::Pd;
@@ -18,21 +18,21 @@ use crate::proto::placement::Rule;
 use crate::proto::refusal::{PdFault, Refusal, StartFault};
 use crate::proto::setting::ScheduleConfig;
 
-/// The cluster's id, which every store has on its disk. PD makes it of the second of its first
+/// The cluster's id, which every store has on its disk. PD derives it from the time of its first
 /// start and a random number. PD: `initOrGetClusterID`.
 pub const CLUSTER_ID: u64 = 1_746_496_800 << 32 | 0x2F35_11CA;
 /// The id that a PD with empty disks gives itself.
 const NEW_CLUSTER_ID: u64 = CLUSTER_ID + (3_600 << 32);
 
-/// Whose metadata is on PD's disks.
+/// Which cluster's metadata is on PD's disks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum Identity {
-    /// The cluster's.
+    /// That of the simulated cluster.
     #[default]
     Own,
     /// A new PD that has not been bootstrapped.
     New,
-    /// What `pd-recover` was given.
+    /// The arguments of `pd-recover`, which PD reads at its next start.
     Given { cluster_id: u64, alloc_id: u64 },
 }
 
@@ -62,7 +62,7 @@ impl Pd {
         }
     }
 
-    /// Whether `pd-recover` finds what it looks for: an empty PD for a new identity.
+    /// Checks `pd-recover`: it needs an empty PD, and an `alloc_id` that covers all ids in use.
     pub(super) fn check_rebuild(&self, alloc_id: u64) -> Result<(), Refusal> {
         let least = self.ids.peek() - 1;
         if self.disk.identity != Identity::New {
@@ -74,7 +74,7 @@ impl Pd {
         }
     }
 
-    /// Whether `pd-recover --from-old-member` finds an old member's disk.
+    /// Checks `pd-recover --from-old-member`, which needs an old member's disk.
     pub(super) fn check_recover(&self) -> Result<(), Refusal> {
         match self.disk.identity {
             Identity::Own => Ok(()),
@@ -89,27 +89,29 @@ impl Pd {
         self.members.deploy();
     }
 
-    /// A new leader reads the cluster id from its disk. With the id of another cluster PD refuses
-    /// every request of these stores.
+    /// Reads the cluster id from disk, as a new leader does. With another id than the stores', PD
+    /// refuses all their requests.
     pub(super) fn load_identity(&mut self) {
-        let Identity::Given { cluster_id, alloc_id } = self.disk.identity else {
-            if self.disk.identity == Identity::New {
+        match self.disk.identity {
+            Identity::Own => {}
+            Identity::New => {
                 self.forget_configuration();
                 self.cluster_id = NEW_CLUSTER_ID;
                 self.presence = PdState::ClusterIdMismatch;
             }
-            return;
-        };
-        self.cluster_id = cluster_id;
-        if cluster_id != CLUSTER_ID {
-            self.presence = PdState::ClusterIdMismatch;
-            return;
+            Identity::Given { cluster_id, alloc_id } => {
+                self.cluster_id = cluster_id;
+                if cluster_id == CLUSTER_ID {
+                    self.disk.identity = Identity::Own;
+                    self.ids.leave_out(alloc_id);
+                } else {
+                    self.presence = PdState::ClusterIdMismatch;
+                }
+            }
         }
-        self.disk.identity = Identity::Own;
-        self.ids.leave_out(alloc_id);
     }
 
-    /// The settings are on PD's disks, too.
+    /// Resets all settings to their defaults: they were lost with PD's disks.
     fn forget_configuration(&mut self) {
         self.rules = RuleSet::new(vec![Rule::default_of(DEFAULT_MAX_REPLICAS)]);
         self.replication = Replication::default();
@@ -120,11 +122,11 @@ impl Pd {
         self.merging = Merging::default();
     }
 
-    /// Why a process cannot start on this PD, which may not be its cluster's; one without a disk
-    /// is `empty`.
+    /// Checks that a store can start against this PD, which may have another cluster's id. `empty`
+    /// says that the store has no data.
     ///
     /// # Errors
-    /// In the words of tikv-server, which ends.
+    /// The error with which tikv-server exits.
     pub(crate) fn check_identity(&self, store: StoreId, empty: bool) -> Result<(), StartFault> {
         match self.cluster_id {
             CLUSTER_ID => Ok(()),
@@ -133,7 +135,7 @@ impl Pd {
         }
     }
 
-    /// Folds the identity, if it is not that of the cluster.
+    /// Feeds the identity into the run's fingerprint, unless it is the cluster's own.
     pub(super) fn digest_identity(&self, fold: &mut impl FnMut(u64)) {
         match self.disk.identity {
             Identity::Own => {}

@@ -1,5 +1,5 @@
-//! Recovery plans that are given to PD from outside, as TiKV's tests do with the PD that they
-//! simulate, and what the stores report. TiKV: `components/test_raftstore/src/pd.rs`.
+//! Recovery plans that are injected into PD from outside, as TiKV's tests do with their mock PD,
+//! and the stores' reports. TiKV: `components/test_raftstore/src/pd.rs`.
 
 use crate::base::sorted::SortedMap;
 
@@ -19,12 +19,12 @@ pub(super) struct InjectedPlans {
 }
 
 impl InjectedPlans {
-    /// Puts a plan down for the store's next heartbeat.
+    /// Queues a plan for the store's next heartbeat.
     pub(super) fn put(&mut self, store: StoreId, plan: RecoveryPlan, cause: EventId) {
         self.waiting.insert(store, (plan, cause));
     }
 
-    /// The answer to a heartbeat of the store.
+    /// Takes the store's queued plan for a heartbeat response, with the event of sending it.
     pub(super) fn fetch(
         &mut self,
         now: Millis,
@@ -54,11 +54,12 @@ impl InjectedPlans {
 }
 
 impl Pd {
-    /// PD gives plans of its own while it recovers, and none to a store that it does not serve.
+    /// Checks that a plan can be injected for a store.
     ///
     /// # Errors
-    /// The reason, or that PD has no leader.
+    /// PD has no leader or runs a recovery of its own, or the store is unknown or a Tombstone.
     pub(crate) fn check_hand_plan(&self, store: StoreId) -> Result<(), Refusal> {
+        // Any command that needs a leader serves to check for one.
         self.check_presence(&PdCommand::RemoveTombstone)?;
         if self.recovery.stage().is_running() {
             return Err(Refusal::RecoveryRunning);
@@ -69,7 +70,7 @@ impl Pd {
         }
     }
 
-    /// Puts a plan down for the store's next heartbeat.
+    /// Queues a plan for the store's next heartbeat.
     pub(crate) fn hand_plan(&mut self, store: StoreId, plan: RecoveryPlan, cause: EventId) {
         self.injected.put(store, plan, cause);
     }

@@ -1,9 +1,9 @@
-//! PD's own life. One of its members leads; what it learnt from heartbeats is in that member's
-//! memory. The next leader begins with what is on disk: the records of stores and the regions'
-//! ranges, epochs and members, but no leader of any, no operator and no recovery.
+//! PD's own leadership. One of its members leads, and keeps what heartbeats report in its memory.
+//! The next leader begins with what is on disk: the records of stores and the regions' ranges,
+//! epochs and members, but no region's leader, no operator and no recovery.
 //! PD: `server/server.go:campaignLeader`, `server/cluster/cluster.go:LoadClusterInfo`.
 //!
-//! Left out: that a member which is left alone may be behind.
+//! Left out: a sole surviving member may lag behind the others.
 
 use crate::base::sorted::{SortedMap, SortedSet};
 use std::sync::Arc;
@@ -36,11 +36,12 @@ pub const RESIGN_MS: u64 = SECOND;
 /// What `pd-recover --from-old-member` adds to the allocator of ids. PD: `allocIDSafeGuard`.
 pub const ALLOC_ID_SAFE_GUARD: u64 = 100_000_000;
 
-/// After this long a new leader schedules, whatever it has heard. PD: `collectTimeout`.
+/// After this long a new leader schedules, however few regions have reported. PD: `collectTimeout`.
 const COLLECT_TIMEOUT_MS: u64 = 5 * MINUTE;
-/// How often a new leader looks whether it has heard enough. PD: `runSchedulerCheckInterval`.
+/// How often a new leader checks whether enough regions have reported.
+/// PD: `runSchedulerCheckInterval`.
 const COLLECT_CHECK_MS: u64 = 3 * SECOND;
-/// Of ten regions, so many must have been reported. PD: `CollectFactor`.
+/// The share of regions that must have reported, in tenths. PD: `CollectFactor`.
 const COLLECT_TENTHS: u64 = 9;
 /// A store's last heartbeat is written to disk this often. PD: `storePersistInterval`.
 const PERSIST_INTERVAL_MS: u64 = 5 * MINUTE;
@@ -49,7 +50,7 @@ const PERSIST_INTERVAL_MS: u64 = 5 * MINUTE;
 pub enum PdState {
     /// It has a leader.
     Serving,
-    /// It will have one at this moment.
+    /// An election is under way, and ends at this time.
     Electing(Millis),
     /// Some members run, but too few to elect a leader.
     NoMajority,
@@ -59,8 +60,8 @@ pub enum PdState {
     ClusterIdMismatch,
 }
 
-/// What PD has written down of regions, which its cache may have forgotten, and what was done to
-/// its disk while it did not look.
+/// PD's persistent storage. It keeps regions that the cache may have forgotten, and changes by
+/// `pd-recover` that the running leader has not read.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Disk {
     regions: SortedMap<RegionId, Arc<Region>>,
@@ -68,11 +69,11 @@ pub(super) struct Disk {
     heartbeats: SortedMap<StoreId, Millis>,
     /// The command that has deleted the records of stores, until a new leader reads the disk.
     stores_deleted_by: Option<EventId>,
-    /// Whose metadata it is.
+    /// Which cluster's metadata this is.
     pub(super) identity: Identity,
 }
 
-/// A new leader waits with scheduling until it has heard of most regions.
+/// A new leader's wait for the heartbeats of most regions, before it schedules.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Collecting {
     since: Millis,
@@ -80,7 +81,7 @@ pub(super) struct Collecting {
 }
 
 impl Disk {
-    /// What is on disk as a run begins: all that is in the cache.
+    /// The storage at the start of a run, which equals the cache.
     pub(super) fn of(stores: &StoreTable, regions: &RegionTree) -> Disk {
         let regions =
             SortedMap::from_iter(regions.iter().map(|info| (info.id(), info.region.clone())));
@@ -88,22 +89,24 @@ impl Disk {
         Disk { regions, heartbeats: SortedMap::from_iter(heartbeats), ..Disk::default() }
     }
 
-    /// What a new PD has: nothing, where another had everything.
+    /// The empty storage of a new PD, after `cause` has destroyed the old one's disks.
     pub(super) fn lost_by(cause: EventId) -> Disk {
         Disk { stores_deleted_by: Some(cause), identity: Identity::New, ..Disk::default() }
     }
 
-    /// Writes down a store's heartbeat, if that has not been done for a while.
+    /// Persists the time of a store's heartbeat, at most every five minutes.
     pub(super) fn note_heartbeat(&mut self, now: Millis, store: StoreId) {
-        let at = self.heartbeats.entry(store).or_insert(now);
-        if PERSIST_INTERVAL_MS < now.since(*at) {
-            *at = now;
+        let persisted = self.heartbeats.entry(store).or_insert(now);
+        if now.since(*persisted) > PERSIST_INTERVAL_MS {
+            *persisted = now;
         }
     }
 
-    /// Keeps a region as its leader reported it, and drops those whose place it took.
+    /// Saves a region as its leader reported it, and deletes those that it has replaced.
     pub(super) fn keep(&mut self, region: Arc<Region>, evicted: &[RegionId]) {
-        evicted.iter().for_each(|gone| drop(self.regions.remove(gone)));
+        for id in evicted {
+            self.regions.remove(id);
+        }
         self.regions.insert(region.id, region);
     }
 
@@ -125,7 +128,7 @@ impl Pd {
     /// Whether TiDB gets the timestamps without which no transaction begins or commits. An orderly
     /// change of the leader does not count as an interruption.
     pub fn gives_timestamps(&self) -> bool {
-        self.is_serving() || self.is_handover && self.cluster_id == CLUSTER_ID
+        self.is_serving() || (self.is_handover && self.cluster_id == CLUSTER_ID)
     }
 
     /// Whether PD has a leader, even one with the ID of another cluster.
@@ -133,7 +136,7 @@ impl Pd {
         matches!(self.presence, PdState::Serving | PdState::ClusterIdMismatch)
     }
 
-    /// Whether PD has heard enough since its leader began to schedule anything.
+    /// Whether the present leader has heard from enough regions to schedule.
     pub fn is_prepared(&self) -> bool {
         self.collecting.is_none()
     }
@@ -150,10 +153,10 @@ impl Pd {
         info.leader.or_else(inherited)
     }
 
-    /// Whether PD is there for a command. Those about its processes and disks need no leader.
+    /// Checks that PD can take a command. Those about its processes and disks need no leader.
     pub(super) fn check_presence(&self, command: &PdCommand) -> Result<(), Refusal> {
         let Some(fault) = self.silence() else { return Ok(()) };
-        let needs_no_answer = matches!(
+        let needs_no_leader = matches!(
             command,
             PdCommand::StartPd
                 | PdCommand::StartMembers(_)
@@ -161,13 +164,13 @@ impl Pd {
                 | PdCommand::ForceNewPdCluster
                 | PdCommand::LosePdDisks
         );
-        let is_possible = needs_no_answer
-            || *command == PdCommand::StopPd && self.presence != PdState::Stopped
-            || command.is_recovery_tool() && self.has_leader();
+        let is_possible = needs_no_leader
+            || (*command == PdCommand::StopPd && self.presence != PdState::Stopped)
+            || (command.is_recovery_tool() && self.has_leader());
         if is_possible { Ok(()) } else { Err(Refusal::Pd(fault)) }
     }
 
-    /// The leader goes; PD has another at `next`.
+    /// Puts PD into the leaderless state `next`. Running followers keep the Regions' leaders.
     pub(super) fn lose_leader(
         &mut self,
         now: Millis,
@@ -187,7 +190,8 @@ impl Pd {
             self.election_cause = Some(events.emit(now, EventKind::PdLeaderLost, [cause]));
         }
         self.presence = next;
-        (self.is_synced, self.is_handover) = (false, false);
+        self.is_synced = false;
+        self.is_handover = false;
     }
 
     /// Lets the member that is being elected know the Regions' leaders, as a follower does that is
@@ -204,24 +208,26 @@ impl Pd {
         self.ids.skip(ALLOC_ID_SAFE_GUARD);
     }
 
-    /// When this part of PD has something to do.
+    /// When the election ends, or a new leader next checks whether it is prepared.
     pub(super) fn life_due(&self) -> Option<Millis> {
         match self.presence {
             PdState::Serving => self.collecting.map(|collecting| collecting.next_check),
-            PdState::Electing(at) => Some(at),
+            PdState::Electing(until) => Some(until),
             PdState::NoMajority | PdState::Stopped | PdState::ClusterIdMismatch => None,
         }
     }
 
-    /// Another member leads, if it is time.
+    /// Completes an election that is due: the new leader starts from what is on disk.
     pub(super) fn elect(&mut self, now: Millis, events: &mut EventLog) {
-        let PdState::Electing(at) = self.presence else { return };
-        if now < at {
+        let PdState::Electing(until) = self.presence else { return };
+        if now < until {
             return;
         }
-        (self.presence, self.elected_at) = (PdState::Serving, Some(now));
+        self.presence = PdState::Serving;
+        self.elected_at = Some(now);
         self.is_handover = false;
         let elected = events.emit(now, EventKind::PdLeaderElected, self.election_cause.take());
+
         self.forget_memory(now, elected, events);
         self.load_stores(now, events);
         self.load_regions();
@@ -229,6 +235,7 @@ impl Pd {
         self.collecting = Some(Collecting { since: now, next_check: now.after(COLLECT_CHECK_MS) });
     }
 
+    /// Drops all that only the last leader's memory held, including a running unsafe recovery.
     fn forget_memory(&mut self, now: Millis, elected: EventId, events: &mut EventLog) {
         if self.recovery.stage() != RecoveryStage::Idle {
             let stage = RecoveryStage::Idle;
@@ -247,6 +254,8 @@ impl Pd {
         }
     }
 
+    /// Loads the store records for a new leader. They are gone if `pd-recover` has deleted them, or
+    /// the disks were lost.
     fn load_stores(&mut self, now: Millis, events: &mut EventLog) {
         if let Some(deleted_by) = self.disk.stores_deleted_by.take() {
             for (store, record) in std::mem::take(&mut self.stores) {
@@ -257,6 +266,7 @@ impl Pd {
             }
             self.disk.heartbeats.clear();
         }
+
         self.shown.clear();
         self.uncounted = match self.knobs.read() {
             StoreCounting::OnRegionHeartbeat => self.stores.keys().copied().collect(),
@@ -269,16 +279,20 @@ impl Pd {
         }
     }
 
+    /// Fills a new leader's region cache from storage, or from the last leader if it was in sync.
     fn load_regions(&mut self) {
-        let before = std::mem::take(&mut self.regions);
-        // Recovery has cleared the cache, not the storage: regions that it replaced are there
-        // again.
+        let old_cache = std::mem::take(&mut self.regions);
+        // Unsafe recovery clears the cache, not the storage: regions that it replaced come back.
         let replaceable = self.knobs.is(StoredRegions::Replaceable);
         for region in self.disk.regions.values() {
-            // One that is older than what it overlaps is passed over, as PD does.
-            let info = RegionInfo::unreported(region.clone(), 0);
-            let synced = before.get(region.id).filter(|_| self.is_synced).cloned();
-            self.regions.put(synced.unwrap_or(RegionInfo { replaceable, ..info }));
+            let info = match old_cache.get(region.id) {
+                Some(synced) if self.is_synced => synced.clone(),
+                Some(_) | None => {
+                    RegionInfo { replaceable, ..RegionInfo::unreported(region.clone(), 0) }
+                }
+            };
+            // `put` skips a region that is older than one that it overlaps, as PD does.
+            self.regions.put(info);
         }
     }
 
@@ -288,7 +302,7 @@ impl Pd {
         if now < collecting.next_check {
             return;
         }
-        if collecting.since.after(COLLECT_TIMEOUT_MS) <= now || self.has_heard_enough() {
+        if now >= collecting.since.after(COLLECT_TIMEOUT_MS) || self.has_heard_enough() {
             self.collecting = None;
             self.patrol.resume(now);
         } else {
@@ -297,40 +311,38 @@ impl Pd {
         }
     }
 
-    /// Nine in ten of all regions, and of those on each store in service, have been reported.
+    /// Whether nine in ten of all regions, and of those on each Up store, have reported.
     fn has_heard_enough(&self) -> bool {
-        let mut heard: SortedMap<StoreId, u64> = SortedMap::new();
-        let mut regions = (0, 0);
-        for info in self.regions.iter() {
-            regions.0 += 1;
-            if info.leader.is_some() {
-                regions.1 += 1;
-                for peer in &info.region.peers {
-                    *heard.entry(peer.store).or_default() += 1;
-                }
+        let mut reported = 0;
+        let mut reported_on: SortedMap<StoreId, u64> = SortedMap::new();
+        for info in self.regions.iter().filter(|info| info.leader.is_some()) {
+            reported += 1;
+            for peer in &info.region.peers {
+                *reported_on.entry(peer.store).or_default() += 1;
             }
         }
-        let enough = |all: u64, heard: u64| all * COLLECT_TENTHS <= heard * 10;
-        let serves = |store: &StoreId| self.stores[store].state == StoreState::Up;
-        let stores = self.stores.keys().filter(|store| serves(store));
-        enough(regions.0, regions.1)
-            && stores.into_iter().all(|store| {
-                enough(self.regions.count_on(*store), heard.get(store).copied().unwrap_or(0))
+
+        let is_enough = |reported: u64, total: u64| reported * 10 >= total * COLLECT_TENTHS;
+        let mut up_stores = self.stores.iter().filter(|(_, record)| record.state == StoreState::Up);
+        is_enough(reported, self.regions.iter().len() as u64)
+            && up_stores.all(|(store, _)| {
+                let reported = reported_on.get(store).copied().unwrap_or(0);
+                is_enough(reported, self.regions.count_on(*store))
             })
     }
 
-    /// Stores whose records have said Tombstone and are gone: what comes back under such an id
-    /// may hold majorities that a recovery has replaced.
+    /// Former Tombstones whose records are gone. A store that comes back under such an id may hold
+    /// majorities that a recovery has replaced.
     pub(crate) fn once_tombstone(&self) -> &SortedSet<StoreId> {
         &self.once_tombstone
     }
 
-    /// Folds PD's own state.
+    /// Feeds PD's leadership, settings and storage into the run's fingerprint.
     pub(crate) fn digest_life(&self, fold: &mut impl FnMut(u64)) {
         fold(match self.presence {
             PdState::Serving => 0,
             PdState::Stopped => 1,
-            PdState::Electing(at) => 2 + at.0,
+            PdState::Electing(until) => 2 + until.0,
             PdState::NoMajority => u64::MAX - 1,
             PdState::ClusterIdMismatch => u64::MAX,
         });
@@ -341,6 +353,7 @@ impl Pd {
         self.config.digest_limits(fold);
         self.merging.digest(&self.config, fold);
         fold(self.collecting.map_or(0, |collecting| 1 + collecting.since.0));
+
         fold(self.disk.regions.len() as u64);
         for region in self.disk.regions.values() {
             fold(region.epoch.version << 32 ^ region.epoch.conf_ver);
@@ -349,8 +362,8 @@ impl Pd {
         for record in self.stores.values() {
             fold(u64::from(record.physically_destroyed) << 1 | u64::from(record.preparing));
         }
-        for (store, at) in &self.disk.heartbeats {
-            fold(store.0 << 40 ^ at.0);
+        for (store, time) in &self.disk.heartbeats {
+            fold(store.0 << 40 ^ time.0);
         }
     }
 }

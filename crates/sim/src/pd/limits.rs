@@ -1,8 +1,8 @@
 //! How fast PD lets operators load a store. PD: `pkg/core/storelimit`, defaults of `store limit`.
 //!
-//! Each store has a bucket for added and one for removed peers. It holds what one peer costs and
-//! fills at 15 peers a minute, at 30 on TiFlash. All in whole numbers: one peer costs 60,000
-//! units, so that a rate in peers a minute is a rate in units a millisecond.
+//! Each store has a token bucket for added peers and one for removed peers. A bucket holds the cost
+//! of one peer, and fills at 15 peers a minute, or 30 on TiFlash. To stay in whole numbers one peer
+//! costs 60,000 units, so that a rate in peers a minute is a rate in units a millisecond.
 
 use crate::base::sorted::{SortedMap, SortedSet};
 
@@ -34,17 +34,18 @@ struct Bucket {
     at: Millis,
 }
 
-/// The buckets of all stores. A store without one has a full one.
+/// The buckets of all stores. A bucket that is missing here is full.
 #[derive(Clone, Debug, Default)]
 pub(super) struct StoreLimits {
     buckets: SortedMap<(StoreId, Load), Bucket>,
+    /// Stores that are being drained, and so have no limit on removals.
     unlimited: SortedSet<StoreId>,
-    /// Peers a minute that people have set. On PD's disk.
+    /// The limits that users have set, in peers a minute. Only these are persisted.
     set: SortedMap<(StoreId, Load), u64>,
 }
 
 impl StoreLimits {
-    /// What a new leader of PD reads from its disk.
+    /// The limits that a new PD leader starts with: the settings, and full buckets.
     pub(super) fn restarted(&self) -> StoreLimits {
         StoreLimits { set: self.set.clone(), ..StoreLimits::default() }
     }
@@ -76,8 +77,8 @@ impl StoreLimits {
         now.after(missing.div_ceil(self.per_minute(store, engine, load)))
     }
 
-    /// Takes what such a peer costs, or nothing where that is not there: an operator asked for by
-    /// hand is not held back. PD: `storelimit.StoreRateLimit.Take`.
+    /// Charges a store for one peer. If the bucket holds too little, nothing is charged: a user's
+    /// operator is not held back. PD: `storelimit.StoreRateLimit.Take`.
     pub(super) fn take(
         &mut self,
         now: Millis,
@@ -95,16 +96,17 @@ impl StoreLimits {
         self.buckets.insert((store, load), Bucket { units, at: now });
     }
 
-    /// Peers may leave the store as fast as they can: it is being drained.
+    /// Lifts the limit on removals, for a store that is being drained.
     pub(super) fn lift_removal(&mut self, store: StoreId) {
         self.unlimited.insert(store);
     }
 
-    /// The store is back in service, or its record is gone.
+    /// Restores the limit on removals: the store is back in service, or its record is gone.
     pub(super) fn restore(&mut self, store: StoreId) {
         self.unlimited.remove(&store);
     }
 
+    /// The units in a store's bucket at `now`.
     fn units(&self, now: Millis, store: StoreId, engine: Engine, load: Load) -> u64 {
         match self.buckets.get(&(store, load)) {
             None => PEER_COST,
@@ -117,6 +119,7 @@ impl StoreLimits {
     }
 }
 
+/// The units that adding or removing a peer of this size costs.
 fn cost(size_mib: u64) -> u64 {
     if size_mib <= EMPTY_REGION_MIB {
         0

@@ -1,12 +1,13 @@
-//! Stores that PD has no record of: whether it has given them up, for leaders that ask. In no
-//! release: proposed for tikv#18440. PD of today forgets an erased store entirely, so that it
-//! cannot tell one that is gone from one that has yet to register (tikv#19980).
+//! Stores that PD has no record of, and whether it has given them up, for leaders that ask. This is
+//! a fix proposed for tikv#18440, and is in no release. Today's PD forgets an erased store
+//! entirely, so that it cannot tell one that is gone from one that has yet to register
+//! (tikv#19980).
 
 use crate::base::sorted::{SortedMap, SortedSet};
 
 use super::Pd;
 use super::checker::Change;
-use super::scheduling::{Plan, brief};
+use super::scheduling::Plan;
 use crate::base::ids::{Millis, StoreId};
 use crate::base::store::{DOWN_AFTER, StoreState};
 use crate::proto::event::{EventLog, OperatorName};
@@ -17,7 +18,7 @@ use crate::proto::message::MemberQuestion;
 pub(super) struct LostStores {
     /// Those whose record it erased itself.
     erased: SortedSet<StoreId>,
-    /// When it was first asked for one that it never knew.
+    /// When PD was first asked about each store without a record.
     asked: SortedMap<StoreId, Millis>,
 }
 
@@ -36,13 +37,13 @@ impl LostStores {
     /// registered for as long as PD waits for any store that is down.
     fn gave_up(&mut self, store: StoreId, now: Millis) -> bool {
         let since = *self.asked.entry(store).or_insert(now);
-        self.erased.contains(&store) || DOWN_AFTER <= now.since(since)
+        self.erased.contains(&store) || now.since(since) >= DOWN_AFTER
     }
 
-    /// What decides its future, for the fingerprint.
+    /// Feeds this state into the run's fingerprint.
     pub(super) fn digest(&self, fold: &mut impl FnMut(u64)) {
         self.erased.iter().for_each(|store| fold(store.0));
-        self.asked.iter().for_each(|(store, at)| fold(store.0 << 32 ^ at.0));
+        self.asked.iter().for_each(|(store, time)| fold(store.0 << 32 ^ time.0));
     }
 }
 
@@ -54,8 +55,8 @@ impl Pd {
         in_service.map(|store| (store.meta.id, store.meta.peer_address().into_owned())).collect()
     }
 
-    /// A leader asks about a member whose store PD does not know. If PD has given the store up, and
-    /// knows the region as the leader does, the member is taken out.
+    /// Handles a leader's question about a member whose store PD does not know. PD removes the
+    /// member if it has given the store up, and has the same epoch of the region as the leader.
     pub(crate) fn on_member_question(
         &mut self,
         now: Millis,
@@ -63,18 +64,19 @@ impl Pd {
         events: &mut EventLog,
     ) {
         let MemberQuestion { region, epoch, member, cause } = question;
-        let known = self.stores.contains_key(&member.store);
-        if known || !self.lost_stores.gave_up(member.store, now) || !self.may_patrol() {
+        let has_record = self.stores.contains_key(&member.store);
+        if has_record || !self.lost_stores.gave_up(member.store, now) || !self.may_patrol() {
             return;
         }
-        let same = |info: &super::RegionInfo| info.region.epoch == epoch;
-        if !self.regions.get(region).is_some_and(same) || self.operators.get(region).is_some() {
+        let has_epoch = |info: &super::RegionInfo| info.region.epoch == epoch;
+        if !self.regions.get(region).is_some_and(has_epoch) || self.operators.get(region).is_some()
+        {
             return;
         }
+
         let change = Change::Remove(member);
         if let Some(steps) = self.steps_for(now, region, change) {
-            let name = OperatorName::RemoveLostPeer;
-            let plan = Plan { name, brief: brief(change), steps, change: Some(change) };
+            let plan = Plan::for_change(OperatorName::RemoveLostPeer, change, steps);
             self.start(now, region, plan, vec![cause], events);
         }
     }

@@ -62,10 +62,10 @@ impl Members {
 
     /// Whether enough members run to elect a leader.
     pub fn has_majority(&self) -> bool {
-        self.all.len() < 2 * self.running().count()
+        2 * self.running().count() > self.all.len()
     }
 
-    /// Refuses to stop members that do not run, or to start some that do.
+    /// Checks that the members exist, and are all running (`must_run`) or all stopped.
     pub(super) fn check(&self, members: &[PdMemberId], must_run: bool) -> Result<(), PdFault> {
         for &member in members {
             if !self.all.contains(&member) || !self.deployed.contains(&member) {
@@ -80,13 +80,14 @@ impl Members {
         Ok(())
     }
 
-    /// The member that `member delete` would remove. etcd: `server.go:mayRemoveMember`.
+    /// The member that `member delete` would remove. etcd refuses if the others would have no
+    /// running majority. etcd: `server.go:mayRemoveMember`.
     pub(super) fn to_delete(&self, key: MemberKey) -> Result<PdMemberId, PdFault> {
-        let is_meant = |member: &PdMemberId| match key {
+        let matches_key = |member: &PdMemberId| match key {
             MemberKey::Name(named) => *member == named,
             MemberKey::Id(id) => member.etcd_id() == id,
         };
-        let member = self.all().find(is_meant).ok_or(PdFault::NoMemberToDelete(key))?;
+        let member = self.all().find(matches_key).ok_or(PdFault::NoMemberToDelete(key))?;
         let others_running = self.running().filter(|other| *other != member).count();
         if 2 * others_running < self.all.len() {
             return Err(PdFault::MemberNeeded(key));
@@ -96,7 +97,7 @@ impl Members {
 
     /// Lets the next running member stand for election. In etcd, chance decides which one does.
     pub(super) fn pass_on(&mut self) {
-        let later = self.running().find(|member| self.candidate < *member);
+        let later = self.running().find(|member| *member > self.candidate);
         let first = self.running().next();
         self.candidate = later.or(first).unwrap_or(self.candidate);
     }
@@ -107,13 +108,13 @@ impl Members {
         self.deployed = vec![self.candidate];
     }
 
-    /// A PD that is deployed anew has all members again, and none runs yet.
+    /// Resets to a newly deployed PD: it has all members again, and none runs yet.
     pub(super) fn deploy(&mut self) {
         *self = Members { stopped: PdMemberId::ALL.into(), ..Members::default() };
     }
 
-    /// Folds which members are stopped, where PD's state does not tell, and which were added or
-    /// removed.
+    /// Feeds the members into the run's fingerprint, as far as PD's state does not imply them:
+    /// unusual member lists, and the stopped members while others run.
     pub(super) fn digest(&self, fold: &mut impl FnMut(u64)) {
         let is_usual = self.all == PdMemberId::ALL || self.all.len() == 1;
         if !is_usual || self.deployed != self.all {
@@ -135,7 +136,7 @@ impl Pd {
         self.has_leader().then_some(self.members.candidate)
     }
 
-    /// A new member runs, with a copy of the others' data. PD: `server/join/join.go`.
+    /// Adds a running member, with a copy of the others' data. PD: `server/join/join.go`.
     pub(crate) fn add_member(&mut self, member: PdMemberId) {
         let Members { all, deployed, stopped, .. } = &mut self.members;
         for list in [all, deployed] {
@@ -164,7 +165,7 @@ impl Pd {
         self.members.deployed.retain(|other| *other != member);
     }
 
-    /// Ends the processes of members without warning. PD goes on if its leader and a majority stay.
+    /// Kills the processes of members. PD keeps serving if its leader and a majority survive.
     pub(super) fn stop_members(
         &mut self,
         now: Millis,
@@ -177,6 +178,7 @@ impl Pd {
         if is_leader_gone {
             self.members.pass_on();
         }
+
         let next = if self.members.running().next().is_none() {
             PdState::Stopped
         } else if !self.members.has_majority() {
@@ -202,14 +204,16 @@ impl Pd {
         if had_majority {
             return;
         }
+
         if !self.members.is_running(self.members.candidate) {
             self.members.pass_on();
         }
         // The next leader can only begin when the lease of the last one is over. PD:
         // `server/server.go:campaignLeader`.
-        let next = match self.members.has_majority() {
-            true => PdState::Electing(now.after(LEASE_MS)),
-            false => PdState::NoMajority,
+        let next = if self.members.has_majority() {
+            PdState::Electing(now.after(LEASE_MS))
+        } else {
+            PdState::NoMajority
         };
         self.lose_leader(now, next, cause, events);
     }

@@ -16,28 +16,28 @@ use crate::proto::event::{EventLog, OperatorName};
 use crate::proto::message::Schedule;
 use crate::proto::setting::ScheduleConfig;
 
-/// A region takes in no more once it is as large as this. PD: `maxTargetRegionFactor` times
-/// TiKV's `region-max-size`.
+/// A region larger than this is no merge target. PD: `maxTargetRegionFactor` times TiKV's
+/// `region-max-size`.
 const TARGET_MAX_MIB: u64 = 4 * REGION_MAX_MIB;
-/// What is larger is split by size. TiKV: `region-max-size`, up to 8.3.
+/// TiKV splits a region that is larger. TiKV: `region-max-size`, up to 8.3.
 const REGION_MAX_MIB: u64 = 144;
-/// Into parts of this size. TiKV: `region-split-size`, up to 8.3.
+/// The size of the parts of such a split. TiKV: `region-split-size`, up to 8.3.
 const REGION_SPLIT_MIB: u64 = 96;
-/// As many keys are taken for a MiB. PD: `GetMaxMergeRegionKeys`; TiKV: `region-max-keys` and
+/// The assumed number of keys in a MiB. PD: `GetMaxMergeRegionKeys`; TiKV: `region-max-keys` and
 /// `region-split-keys`, where they are not set.
 const KEYS_PER_MIB: u64 = 10_000;
 
-/// What the checker remembers.
+/// The merge checker's state, from which it counts `split-merge-interval`.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Merging {
-    /// When PD's leader began.
+    /// When PD's leader was elected.
     since: Millis,
     /// When regions were split, or split off.
     split_at: SortedMap<RegionId, Millis>,
 }
 
 impl Merging {
-    /// What another leader of PD begins with.
+    /// The state of a PD leader that is elected at `now`.
     pub(super) fn of_new_leader(now: Millis) -> Merging {
         Merging { since: now, split_at: SortedMap::new() }
     }
@@ -47,13 +47,14 @@ impl Merging {
         self.split_at.extend(regions.map(|region| (region, now)));
     }
 
-    /// When the region has rested since it was split, and PD since its start.
+    /// When the region may first be merged: `split-merge-interval` after its last split, and after
+    /// PD's election.
     fn rested_at(&self, region: RegionId, config: &ScheduleConfig) -> Millis {
         let split = self.split_at.get(&region).copied().unwrap_or_default();
         self.since.max(split).after(config.split_merge_interval_ms)
     }
 
-    /// Folds what decides its future, if it does anything.
+    /// Feeds the merge settings and split times into the run's fingerprint, unless they are unused.
     pub(super) fn digest(&self, config: &ScheduleConfig, fold: &mut impl FnMut(u64)) {
         if 0 < config.max_merge_region_keys {
             fold(config.max_merge_region_keys);
@@ -63,12 +64,12 @@ impl Merging {
         }
         if 0 < config.max_merge_region_mib {
             fold(config.max_merge_region_mib << 40 ^ config.split_merge_interval_ms);
-            self.split_at.iter().for_each(|(region, at)| fold(region.0 << 40 ^ at.0));
+            self.split_at.iter().for_each(|(region, time)| fold(region.0 << 40 ^ time.0));
         }
     }
 }
 
-/// PD: `GetMaxMergeRegionKeys`.
+/// The most keys that a region may have to be merged. PD: `GetMaxMergeRegionKeys`.
 fn max_keys(config: &ScheduleConfig) -> u64 {
     match config.max_merge_region_keys {
         0 => config.max_merge_region_mib.saturating_mul(KEYS_PER_MIB),
@@ -76,19 +77,21 @@ fn max_keys(config: &ScheduleConfig) -> u64 {
     }
 }
 
-/// Whether a region is to be merged at all. PD: `RegionInfo.NeedMerge`.
+/// Whether a region is small enough to be merged. PD: `RegionInfo.NeedMerge`.
 fn is_small(region: &RegionInfo, config: &ScheduleConfig) -> bool {
     region.approximate_size_mib <= config.max_merge_region_mib
         && region.approximate_keys <= max_keys(config)
 }
 
-/// Whether both together are small enough, and would not fall apart again.
+/// Whether the merge is worthwhile, by size and by keys: the target is not too large, and a split
+/// of the merged region would not leave a small part to be merged again.
 /// PD: `StoreConfig.{CheckRegionSize, CheckRegionKeys}`.
 fn fit_together(source: &RegionInfo, target: &RegionInfo, config: &ScheduleConfig) -> bool {
-    let fits = |both: u64, target: u64, unit: u64, small: u64| {
-        let rest = both % (REGION_SPLIT_MIB * unit);
-        target <= TARGET_MAX_MIB * unit
-            && (both < REGION_MAX_MIB * unit || rest == 0 || small < rest)
+    let fits = |merged: u64, target: u64, per_mib: u64, merge_limit: u64| {
+        let stays_whole = merged < REGION_MAX_MIB * per_mib;
+        let last_part = merged % (REGION_SPLIT_MIB * per_mib);
+        target <= TARGET_MAX_MIB * per_mib
+            && (stays_whole || last_part == 0 || last_part > merge_limit)
     };
     let size = source.approximate_size_mib + target.approximate_size_mib;
     let keys = source.approximate_keys + target.approximate_keys;
@@ -96,24 +99,25 @@ fn fit_together(source: &RegionInfo, target: &RegionInfo, config: &ScheduleConfi
         && fits(keys, target.approximate_keys, KEYS_PER_MIB, max_keys(config))
 }
 
-/// The neighbour that takes a region in.
+/// The neighbour that a region is merged into.
 enum MergeTarget {
     Now(RegionId),
-    /// None before this moment.
+    /// No neighbour may be a target before this time.
     Later(Millis),
 }
 
 impl Pd {
-    /// Something about a region has changed: a neighbour may now be merged into it.
+    /// Queues the neighbours of a changed region for a check: they may now be merged into it.
     pub(super) fn mark_neighbours(&mut self, now: Millis, region: &Region, cause: Option<EventId>) {
         if 0 < self.config.max_merge_region_mib {
             let [before, after] = self.regions.neighbours(region);
-            let both: Vec<RegionId> = before.into_iter().chain(after).map(RegionInfo::id).collect();
-            both.into_iter().for_each(|near| self.patrol.mark(now, near, cause));
+            for neighbour in before.into_iter().chain(after) {
+                self.patrol.mark(now, neighbour.id(), cause);
+            }
         }
     }
 
-    /// Merges a region with which nothing else is to be done, if it is small.
+    /// Starts merging a region that needs no repair, if it is small. Returns the step to send.
     /// PD: `merge_checker.go:Check`.
     pub(super) fn merge_if_small(
         &mut self,
@@ -125,65 +129,66 @@ impl Pd {
         if self.config.max_merge_region_mib == 0 || !is_small(info, &self.config) {
             return None;
         }
+
         // A region that was just split is not merged for an hour (`split-merge-interval`).
-        let rested = self.merging.rested_at(region, &self.config);
-        if now < rested {
-            self.patrol.wait(region, rested);
+        let mergeable_at = self.merging.rested_at(region, &self.config);
+        if now < mergeable_at {
+            self.patrol.wait(region, mergeable_at);
             return None;
         }
         let target = match self.merge_target(now, info)? {
             MergeTarget::Now(target) => target,
-            MergeTarget::Later(rested) => {
-                self.patrol.wait(region, rested);
+            MergeTarget::Later(mergeable_at) => {
+                self.patrol.wait(region, mergeable_at);
                 return None;
             }
         };
+
         // Both operators of a merge count. PD: `checker_controller.go:CheckRegion`.
-        let operators = self.operators.iter().filter(|o| o.kind == OperatorKind::Merge).count();
-        if self.config.merge_schedule_limit <= operators as u64 {
+        if !self.is_below(OperatorKind::Merge, self.config.merge_schedule_limit) {
             self.patrol.wait(region, now.after(SECOND));
             return None;
         }
+
         let causes: Vec<EventId> = self.occasion(region, events).into_iter().collect();
         self.start_merge(now, [region, target], OperatorName::MergeRegion, &causes, events);
         self.push(now, region, events)
     }
 
-    /// The smaller of the neighbours that may take it in; of two alike the one after it. One that
-    /// was split recently takes nothing in. `None` if waiting does not help.
+    /// The smaller of the neighbours that `source` may merge into; of two equal ones, the next. A
+    /// neighbour that was split recently has to wait. `None` if waiting does not help.
     fn merge_target(&self, now: Millis, source: &RegionInfo) -> Option<MergeTarget> {
         let [before, after] = self.regions.neighbours(&source.region);
-        let allowed = |near: &&RegionInfo| self.may_merge(now, source, near);
-        let both = || after.filter(allowed).into_iter().chain(before.filter(allowed));
-        let rested_at = |near: &RegionInfo| self.merging.rested_at(near.id(), &self.config);
-        let rested = both().filter(|near| rested_at(near) <= now);
-        match rested.min_by_key(|near| near.approximate_size_mib) {
-            Some(near) => {
-                fit_together(source, near, &self.config).then_some(MergeTarget::Now(near.id()))
-            }
-            None => both().map(rested_at).min().map(MergeTarget::Later),
-        }
+        let allowed = |target: &&RegionInfo| self.may_merge(now, source, target);
+        let candidates = || after.filter(allowed).into_iter().chain(before.filter(allowed));
+        let mergeable_at = |target: &RegionInfo| self.merging.rested_at(target.id(), &self.config);
+
+        let ready = candidates().filter(|target| mergeable_at(target) <= now);
+        let Some(target) = ready.min_by_key(|target| target.approximate_size_mib) else {
+            return candidates().map(mergeable_at).min().map(MergeTarget::Later);
+        };
+        fit_together(source, target, &self.config).then_some(MergeTarget::Now(target.id()))
     }
 
+    /// Whether `target` is idle and healthy, has the same rules as `source`, and can receive it.
     /// PD: `checkTarget`, `AllowMerge`, `checkPeerStore`.
     fn may_merge(&self, now: Millis, source: &RegionInfo, target: &RegionInfo) -> bool {
-        let both = Region {
+        let last = if source.region.start < target.region.start { target } else { source };
+        let merged = Region {
             start: source.region.start.clone().min(target.region.start.clone()),
-            end: match source.region.start < target.region.start {
-                true => target.region.end.clone(),
-                false => source.region.end.clone(),
-            },
+            end: last.region.end.clone(),
             ..Region::clone(&source.region)
         };
-        // The source's peers move to the target's stores first. None of these may be on its way
-        // out.
-        let brings_none_to_leaving_store = target.region.peers.iter().all(|peer| {
-            let stays = self.stores.get(&peer.store).is_some_and(|s| s.state == StoreState::Up);
-            stays || source.region.peer_on(peer.store).is_some()
+        // The source's peers first move to the target's stores. None may move to a store that is
+        // being removed.
+        let can_move_peers = target.region.peers.iter().all(|peer| {
+            let record = self.stores.get(&peer.store);
+            let is_up = record.is_some_and(|record| record.state == StoreState::Up);
+            is_up || source.region.peer_on(peer.store).is_some()
         });
         self.operators.get(target.id()).is_none()
-            && self.rules.edges_inside(&both).is_empty()
-            && brings_none_to_leaving_store
+            && self.rules.edges_inside(&merged).is_empty()
+            && can_move_peers
             && self.check_merge(now, source.id(), target.id()).is_ok()
     }
 }

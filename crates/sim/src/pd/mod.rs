@@ -1,11 +1,17 @@
-//! PD: what it records of stores and regions, what it wants, and what it does about it.
+//! The model of PD: its records of stores and regions, and the scheduling that it derives from
+//! them.
 //!
-//! A pure component. In come store heartbeats, region heartbeats, commands and the passing of
-//! time; out go responses and operator steps for region leaders. PD never looks into a store: it
-//! knows what heartbeats have reported, which may be outdated or wrong. Many of the incidents here
-//! come from that gap.
+//! [`Pd`] does no IO. It receives store heartbeats, region heartbeats, commands and the passing of
+//! time, and returns responses and operator steps for region leaders. PD never looks into a store:
+//! it knows what heartbeats have reported, which may be outdated or wrong. Many of the incidents
+//! here come from that gap.
 //!
-//! Left out: schedulers beside those in `schedulers.rs`.
+//! Start at `Pd::on_region_heartbeat` and `Pd::advance`. A changed region is queued for the
+//! `patrol`, the rule `checker` decides on a change, the `builder` turns that into steps, and
+//! `scheduling` runs them as an `operator`. A `cause` is the earlier event that a new event names
+//! as its reason.
+//!
+//! Left out: all schedulers but those in `schedulers.rs`.
 
 mod balance_leader;
 mod balance_region;
@@ -94,23 +100,24 @@ pub struct Pd {
     members: Members,
     cluster_id: u64,
     disk: Disk,
-    /// Whether the next leader takes over what this one has heard of the Regions.
+    /// Whether the next leader inherits this one's Region cache.
     is_synced: bool,
-    /// Whether the last leader has handed over in good order, which clients hardly notice.
+    /// Whether the last leader has handed over gracefully, which clients hardly notice.
     is_handover: bool,
     /// When the present leader was elected, unless it is the first.
     elected_at: Option<Millis>,
     /// The Regions' leaders as a running follower knew them when it took over.
     inherited_leaders: SortedMap<RegionId, Peer>,
-    /// Why PD elects a leader, while it does.
+    /// The cause of the election under way.
     election_cause: Option<EventId>,
-    /// `None` once it has heard of most regions.
+    /// A new leader's wait for region heartbeats; `None` once most regions have reported.
     collecting: Option<Collecting>,
+    /// Stores that were Tombstones when their records were erased or lost.
     once_tombstone: SortedSet<StoreId>,
 
     ids: IdAllocator,
     stores: StoreTable,
-    /// The state last shown for each store.
+    /// Each store's status as last announced, so that a change is emitted once.
     shown: SortedMap<StoreId, StoreStatus>,
     /// Stores whose counts are 0 until a Region heartbeat names them (pd#4953).
     uncounted: SortedSet<StoreId>,
@@ -133,30 +140,34 @@ pub struct Pd {
     injected: InjectedPlans,
 }
 
-/// Coming to be, and what others ask of it at any time.
+/// Construction, and requests from TiKV and TiDB.
 impl Pd {
-    /// PD as it is when a run begins: it has the records of all stores and, without leaders, of all
-    /// regions. It allocates ids from `next_id` on.
+    /// PD at the start of a run: it knows all stores and all regions, but no region's leader yet.
+    /// It allocates ids from `next_id` on.
     pub(crate) fn new(setup: &Setup, knobs: KnobReader, next_id: u64) -> Pd {
         let mut stores: StoreTable = SortedMap::from_iter(
             setup.stores.iter().map(|store| (store.meta.id, record_of(store))),
         );
+
         let with_tiflash = setup.tables.iter().filter(|table| 0 < table.tiflash_replicas);
         let tiflash =
             with_tiflash.map(|table| Rule::tiflash(table.id, table.tiflash_replicas, None));
         let rules = std::iter::once(Rule::default_of(setup.max_replicas)).chain(tiflash);
         let rules = RuleSet::new(rules.collect());
+
         let mut regions = RegionTree::default();
-        for setup in &setup.regions {
+        for placed in &setup.regions {
             regions
-                .put(RegionInfo::unreported(Arc::new(setup.region.clone()), setup.size_mib))
+                .put(RegionInfo::unreported(Arc::new(placed.region.clone()), placed.size_mib))
                 .expect("the ranges of a checked setup do not overlap");
         }
+
         let default_mib = setup.default_capacity_mib();
         for (id, record) in &mut stores {
             let capacity_mib = setup.capacities_mib.get(id).copied().unwrap_or(default_mib);
             record.space = DiskSpace::new(capacity_mib, regions.size_on(*id), 0);
         }
+
         let disk = Disk::of(&stores, &regions);
         let shown = stores.iter().map(|(id, store)| (*id, store.status(Millis::ZERO)));
         let shown = SortedMap::from_iter(shown);
@@ -217,7 +228,7 @@ impl Pd {
         }
     }
 
-    /// TiDB writes the rules of a table's placement policy, or none.
+    /// Replaces the rules of a table's placement policy, as TiDB does; an empty list removes it.
     pub(crate) fn set_policy(
         &mut self,
         now: Millis,
@@ -228,13 +239,14 @@ impl Pd {
         if !self.rules.set_policy(table, rules) {
             return;
         }
-        let (start, end) = (Key::table_prefix(table), Key::table_prefix(TableId(table.0 + 1)));
+        let start = Key::table_prefix(table);
+        let end = Key::table_prefix(TableId(table.0 + 1));
         for info in self.regions.in_range(&start, &end) {
             self.patrol.mark(now, info.id(), Some(cause));
         }
     }
 
-    /// TiDB writes the TiFlash rule of a table; a count of 0 deletes it.
+    /// Writes the TiFlash rule of a table, as TiDB does; a count of 0 deletes it.
     pub(crate) fn set_tiflash_rule(
         &mut self,
         now: Millis,
@@ -251,7 +263,7 @@ impl Pd {
 
 /// Heartbeats and the passing of time.
 impl Pd {
-    /// A store's heartbeat, every 10 s. From a store without a record, or with a Tombstone's, it is
+    /// Handles a store's heartbeat, sent every 10 s. One from an unknown or Tombstone store is
     /// ignored. PD: `grpc_service.go:StoreHeartbeat`.
     pub(crate) fn on_store_heartbeat(
         &mut self,
@@ -260,11 +272,15 @@ impl Pd {
         events: &mut EventLog,
     ) -> StoreHeartbeatResponse {
         let store = heartbeat.store;
-        let known = self.stores.get_mut(&store).filter(|s| s.state != StoreState::Tombstone);
-        let Some(record) = known.filter(|_| self.presence == PdState::Serving) else {
-            let replication = self.replication.status().cloned();
-            return StoreHeartbeatResponse { plan: None, cause: None, replication };
+        let is_serving = self.is_serving();
+        let record = match self.stores.get_mut(&store) {
+            Some(record) if is_serving && record.state != StoreState::Tombstone => record,
+            Some(_) | None => {
+                let replication = self.replication.status().cloned();
+                return StoreHeartbeatResponse { plan: None, cause: None, replication };
+            }
         };
+
         // A heartbeat with a report is sent for unsafe recovery alone. PD does not take it for a
         // sign of life.
         if heartbeat.report.is_none() {
@@ -276,12 +292,14 @@ impl Pd {
         }
         self.replication.acknowledge(store, heartbeat.replication);
         self.injected.note(store, heartbeat.report.as_ref());
+
         // PD cannot call a store. A recovery plan has to wait for the store's next heartbeat, and
         // travels with the response. PD: `HandleStoreHeartbeat`.
         let env = RecoveryEnv { stores: &self.stores, ids: &mut self.ids, events };
         let (plan, cause) = self.recovery.on_store_heartbeat(now, store, heartbeat.report, env);
         self.after_recovery(now, events);
         let replication = self.replication.status().cloned();
+        // A plan that a test has injected goes only where the recovery has none.
         let (plan, cause) = match plan {
             Some(_) => (plan, cause),
             None => self.injected.fetch(now, store, events),
@@ -289,8 +307,8 @@ impl Pd {
         StoreHeartbeatResponse { plan, cause, replication }
     }
 
-    /// A region leader's heartbeat: every minute, and at once when the leader or the members
-    /// change. The response is the next step of the region's operator, if it has one. PD:
+    /// Handles a region leader's heartbeat, sent every minute and at once when the leader or the
+    /// members change. Returns the next step of the region's operator, if it has one. PD:
     /// `cluster_worker.go:HandleRegionHeartbeat`, `operator_controller.go:Dispatch`.
     pub(crate) fn on_region_heartbeat(
         &mut self,
@@ -307,48 +325,52 @@ impl Pd {
         if store.state == StoreState::Tombstone && self.knobs.is(TombstoneHeartbeats::Skipped) {
             return None;
         }
+
         let region = heartbeat.region.id;
         let cause = heartbeat.cause;
         let reported = heartbeat.region.clone();
-        let led_before = self.regions.get(region).and_then(|known| known.leader);
+        let previous_leader = self.regions.get(region).and_then(|known| known.leader);
         // A deposed leader may still report, and a region that was merged away, too. PD compares
         // the epoch and the term, and keeps what is newer. PD: `region.go:PreCheckPutRegion`.
         let Some(change) = self.regions.put(RegionInfo::reported(heartbeat, now)) else {
             if let Some(by) = self.regions.first_refusal(&reported) {
-                let why = events.latest(Subject::PdLeader);
-                events.emit(now, EventKind::HeartbeatRefused { region, by }, why);
+                let election = events.latest(Subject::PdLeader);
+                events.emit(now, EventKind::HeartbeatRefused { region, by }, election);
             }
             return None;
         };
+
         self.uncounted.retain(|store| reported.peer_on(*store).is_none());
         if change.meta {
             self.disk.keep(reported.clone(), &change.evicted);
         }
+
         if change.matters() {
-            let mut latest = cause;
+            let mut last_event = cause;
             if change.leader {
-                let from = led_before.map(|peer| peer.store);
-                let known = EventKind::LeaderKnown { region, from, leader };
-                let why = cause.or(events.latest(Subject::Leader(region)));
-                latest = Some(events.emit(now, known, why));
+                let from = previous_leader.map(|peer| peer.store);
+                let kind = EventKind::LeaderKnown { region, from, leader };
+                let election = cause.or(events.latest(Subject::Leader(region)));
+                last_event = Some(events.emit(now, kind, election));
             }
             for peer in change.newly_down {
                 let mut causes = scheduling::history_of(events, region, peer);
                 causes.extend(events.latest(Subject::Leader(region)));
                 let causes = order::nearest_first(causes);
-                latest = Some(events.emit(now, EventKind::PeerDown { region, peer }, causes));
+                last_event = Some(events.emit(now, EventKind::PeerDown { region, peer }, causes));
             }
             // A region that has changed may need a repair, or fit a neighbour that is to be merged.
-            self.patrol.mark(now, region, latest);
-            self.mark_neighbours(now, &reported, latest);
+            self.patrol.mark(now, region, last_event);
+            self.mark_neighbours(now, &reported, last_event);
         }
+
         for evicted in change.evicted {
             self.patrol.mark(now, evicted, cause);
         }
         self.dispatch(now, region, Occasion::Heartbeat, cause, events)
     }
 
-    /// When [`Pd::advance`] has something to do next.
+    /// The next time at which [`Pd::advance`] has work to do.
     pub(crate) fn next_due(&self) -> Option<Millis> {
         if !self.is_serving() {
             return self.life_due();
@@ -359,32 +381,35 @@ impl Pd {
             self.life_due(),
             self.operators.next_push(),
         ];
-        let scheduling = match self.may_patrol() {
-            true => [
+        let scheduling = if self.may_patrol() {
+            [
                 self.patrol.next_due(self.may_schedule()),
                 self.schedulers.balances_leaders().then_some(self.balance.due),
                 self.schedulers.balances_regions().then_some(self.balance_region.due),
                 self.schedulers.due(),
-            ],
-            false => [None; 4],
+            ]
+        } else {
+            [None; 4]
         };
         always.into_iter().chain(scheduling).flatten().min()
     }
 
-    /// Does what is due at `now`: looks at the stores, reminds leaders of their operators, checks
-    /// regions. Returns what is to be sent to region leaders.
+    /// Runs PD's periodic work that is due at `now`: its election, the store check, operator
+    /// pushes, the patrol and the schedulers. Returns the steps to send to region leaders.
     pub(crate) fn advance(&mut self, now: Millis, events: &mut EventLog) -> Vec<Schedule> {
         let mut out = Vec::new();
         self.elect(now, events);
         if !self.is_serving() {
             return out;
         }
+
         self.check_prepared(now);
-        while self.next_store_check <= now {
+        while now >= self.next_store_check {
             self.next_store_check = self.next_store_check.after(STORE_CHECK_MS);
             self.check_stores(now, events);
         }
         self.replication.tick(now, &self.stores, &self.regions, &mut self.ids, events);
+
         self.push_operators(now, events, &mut out);
         self.patrol_regions(now, events, &mut out);
         self.balance_leaders(now, events, &mut out);
@@ -396,18 +421,19 @@ impl Pd {
 
 /// Unsafe recovery.
 impl Pd {
-    /// Scheduling is halted while unsafe recovery runs, or by `halt-scheduling`: no region is
-    /// checked, and a store that asks for the ids of a split gets none. Operators that run already
-    /// go on, and so do merges that the stores are at. PD: `IsSchedulingHalted`.
+    /// Whether unsafe recovery or `halt-scheduling` halts scheduling. Then no region is checked,
+    /// and no ids are given out for splits. Running operators go on, and so do merges that the
+    /// stores have begun. PD: `IsSchedulingHalted`.
     pub fn is_scheduling_halted(&self) -> bool {
         self.halt == Halt::Halted || self.recovery.stage().is_running()
     }
 
-    /// Schedulers and checkers act: nothing halts them, and PD has heard of most regions.
+    /// Whether schedulers and checkers may act: nothing halts them, and most regions have reported.
     fn may_patrol(&self) -> bool {
         !self.is_scheduling_halted() && self.is_prepared()
     }
 
+    /// Starts unsafe recovery, and announces the new status of the failed stores.
     fn start_recovery(
         &mut self,
         now: Millis,
@@ -426,8 +452,8 @@ impl Pd {
         }
     }
 
-    /// Follows up on what unsafe recovery did: at its end PD forgets all regions and schedules
-    /// again.
+    /// Applies the effects of an unsafe recovery step on the rest of PD: when the recovery ends, PD
+    /// resets its region cache and resumes scheduling.
     fn after_recovery(&mut self, now: Millis, events: &mut EventLog) {
         if self.recovery.take_region_cache_reset() {
             self.reset_region_cache(now, events);
@@ -450,7 +476,7 @@ impl Pd {
     }
 }
 
-/// What PD believes and wants, for those who look.
+/// Read access to PD's state.
 impl Pd {
     pub fn stores(&self) -> &StoreTable {
         &self.stores
@@ -465,7 +491,7 @@ impl Pd {
         self.regions.get(region)
     }
 
-    /// Regions of its cache that share a key with `start`..`end`, by range.
+    /// The cached regions that overlap `start`..`end`, in key order.
     pub fn regions_in<'a>(
         &'a self,
         start: &'a Key,
@@ -474,7 +500,7 @@ impl Pd {
         self.regions.in_range(start, end)
     }
 
-    /// What decides the future of members on stores it has no record of, for the fingerprint.
+    /// Feeds the state of stores without a record into the run's fingerprint.
     pub(crate) fn digest_lost_stores(&self, fold: &mut impl FnMut(u64)) {
         self.lost_stores.digest(fold);
     }
@@ -558,7 +584,7 @@ impl Pd {
         self.halt
     }
 
-    /// The regions that PD cannot repair for some reason, by ascending id.
+    /// The regions whose repair is blocked, by ascending id.
     pub fn blocked_regions(&self) -> impl Iterator<Item = RegionId> {
         self.patrol.blocked()
     }
@@ -568,14 +594,14 @@ impl Pd {
         self.blockages(region).next()
     }
 
-    /// All that keeps PD from repairing a region, member by member.
+    /// Every reason why PD cannot repair a region, with the member that it concerns.
     pub fn blockages(&self, region: RegionId) -> impl Iterator<Item = (Peer, BlockedReason)> {
         self.patrol.blockages(region).iter().map(|blockage| (blockage.peer, blockage.why))
     }
 }
 
-/// The record of a store as a run begins: one that runs has just been heard from, one that does
-/// not was last heard from long ago.
+/// PD's record of a store at the start of a run. A running store has just sent a heartbeat; a
+/// stopped one has none, and so counts as down.
 fn record_of(setup: &StoreSetup) -> StoreRecord {
     StoreRecord {
         meta: setup.meta.clone(),

@@ -1,4 +1,5 @@
-//! Operators: what PD has decided to do to a region, step by step.
+//! Operators: the changes that PD has decided on for a region, as lists of steps. PD dispatches an
+//! operator, which sends its current step to the leader, at each heartbeat and on a timer (a push).
 //! PD: `pkg/schedule/operator/operator.go`, `operator_controller.go`.
 
 use crate::base::sorted::{SortedMap, SortedSet};
@@ -26,7 +27,7 @@ pub enum Priority {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum OperatorKind {
-    /// Makes up replicas; `replica-schedule-limit` bounds how many run.
+    /// Repairs replicas; `replica-schedule-limit` bounds how many run.
     Replica,
     /// Changes members otherwise.
     Region,
@@ -34,7 +35,7 @@ pub enum OperatorKind {
     Leader,
     /// A person asked for it.
     Admin,
-    /// Splits a region at the edge of a rule.
+    /// Splits a region at the boundary of a rule.
     Split,
     /// A person asked for a split.
     AdminSplit,
@@ -48,7 +49,7 @@ impl OperatorKind {
     /// The kinds that `operator show` can be asked for. PD: `GetOperatorsByKinds`.
     pub const SHOWN: [&str; 3] = ["admin", "leader", "region"];
 
-    /// What an operator of this kind counts as, but for what its steps add: see
+    /// PD's kind flags for this kind, without those that follow from the steps: see
     /// [`Operator::flags`].
     fn flags(self) -> &'static [&'static str] {
         match self {
@@ -63,8 +64,8 @@ impl OperatorKind {
     }
 }
 
-/// The kind and priority PD gives an operator of this name: what a person asks for displaces all
-/// else. PD: `operator.go:{NewOperator, SetPriorityLevel}`.
+/// The kind and priority that PD gives an operator of this name. A user's operator has the highest
+/// priority. PD: `operator.go:{NewOperator, SetPriorityLevel}`.
 fn classify(name: OperatorName) -> (OperatorKind, Priority) {
     match name {
         OperatorName::AddRulePeer
@@ -118,7 +119,7 @@ pub struct Operator {
     pub created_at: Millis,
     /// The event of its creation.
     pub created_by: EventId,
-    /// When PD looks after it next, unless a region heartbeat comes first.
+    /// When PD next pushes it.
     pub(super) push_at: Millis,
     /// When its steps are sent. Only the removal of a peer on an unknown store can be late.
     pub(super) delivery: LostPeerRemoval,
@@ -131,7 +132,7 @@ pub(super) enum Progress {
     Ended(OperatorEnd),
 }
 
-/// What made PD look after an operator.
+/// Why PD dispatches an operator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Occasion {
     /// A region heartbeat. Only then is the operator checked for staleness.
@@ -177,23 +178,26 @@ impl Operator {
         self.steps.iter().map(|step| step.timeout_ms(self.size_mib)).sum()
     }
 
-    /// The other region of its merge, which has an operator as well: the two live and end together.
+    /// The other region of its merge. That has an operator too, and the two end together.
     pub(super) fn merges_with(&self) -> Option<RegionId> {
         let other = |step: &OpStep| step.merges(self.region);
         self.steps.last().and_then(other)
     }
 
-    /// Every kind that it counts as, in PD's order. What its steps do counts too: a merge that
-    /// first moves its members to the target's stores is a change of its region.
+    /// All its kind flags, in PD's order. The steps count too: a merge that first moves peers to
+    /// the target's stores also has the flag `region`.
     pub fn flags(&self) -> Vec<&'static str> {
         let mut flags = self.kind.flags().to_vec();
-        let has = |is_such: fn(&OpStep) -> bool| self.steps.iter().any(is_such);
-        flags.extend(has(OpStep::changes_members).then_some("region"));
-        flags.extend(has(OpStep::moves_leader).then_some("leader"));
+        if self.steps.iter().any(OpStep::changes_members) {
+            flags.push("region");
+        }
+        if self.steps.iter().any(OpStep::moves_leader) {
+            flags.push("leader");
+        }
         flags
     }
 
-    /// Its name. PD has one of its own where the peer to be replaced leads.
+    /// The name that PD prints, which differs if the peer to be replaced is the leader.
     fn full_name(&self) -> &'static str {
         match (self.name, self.steps.iter().any(OpStep::moves_leader)) {
             (OperatorName::ReplaceRuleDownPeer, true) => "replace-rule-down-leader-peer",
@@ -202,12 +206,16 @@ impl Operator {
         }
     }
 
-    /// PD's text, as `operator show` prints it. `clock` prints a moment.
+    /// PD's text, as `operator show` prints it. `clock` formats a time.
     pub fn show(&self, clock: impl Fn(Millis) -> String) -> String {
         let kind = self.flags().join(",");
         let created_at = clock(self.created_at);
-        let steps: Vec<String> =
-            self.steps.iter().enumerate().map(|(at, step)| format!("{at}:{{{step}}}")).collect();
+        let steps: Vec<String> = self
+            .steps
+            .iter()
+            .enumerate()
+            .map(|(index, step)| format!("{index}:{{{step}}}"))
+            .collect();
         format!(
             "{} {{{}}} (kind:{kind}, region:{}({}, {}), createAt:{created_at}, \
              startAt:{created_at}, currentStep:{}, size:{}, steps:[{}], timeout:[{}])",
@@ -223,8 +231,8 @@ impl Operator {
         )
     }
 
-    /// Compares the operator with the region as PD knows it now. PD:
-    /// `operator_controller.go:Dispatch`, `checkStaleOperator`.
+    /// Skips the steps that the region shows as done. Returns how the operator has ended, or else
+    /// the step to send. PD: `operator_controller.go:Dispatch`, `checkStaleOperator`.
     pub(super) fn advance(
         &mut self,
         now: Millis,
@@ -237,10 +245,11 @@ impl Operator {
         while self.step().is_some_and(|step| step.is_finished(info)) {
             self.current_step += 1;
         }
+
         let Some(step) = self.step() else {
             return Progress::Ended(OperatorEnd::Success);
         };
-        if self.timeout_ms() <= now.since(self.created_at) {
+        if now.since(self.created_at) >= self.timeout_ms() {
             return Progress::Ended(OperatorEnd::Timeout);
         }
         // After another change the steps may no longer lead to the goal. The region is
@@ -249,6 +258,7 @@ impl Operator {
         if occasion == Occasion::Heartbeat && is_stale {
             return Progress::Ended(OperatorEnd::Canceled);
         }
+
         let schedule = step.command(info).zip(info.leader).map(|(step, target)| Schedule {
             region: self.region,
             epoch: info.epoch(),
@@ -268,9 +278,9 @@ impl Operator {
         let steps = &self.steps[..self.steps.len().min(self.current_step + 1)];
         // `conf_ver` grows by one for each member that changes. More than its own steps explain
         // means that another change came between.
-        let own: u64 = steps.iter().map(|step| step.conf_ver_changed(info)).sum();
+        let explained: u64 = steps.iter().map(|step| step.conf_ver_changed(info)).sum();
         let changes = info.epoch().conf_ver.checked_sub(self.epoch.conf_ver);
-        changes.is_none_or(|changes| own < changes)
+        changes.is_none_or(|changes| changes > explained)
     }
 }
 
@@ -285,16 +295,18 @@ pub(super) fn duration(ms: u64) -> String {
     }
 }
 
-/// For how long PD can tell what has become of an operator. PD: `operatorStatusRemainTime`.
+/// How long PD remembers how an operator has ended. PD: `operatorStatusRemainTime`.
 const REMEMBERED_MS: u64 = 10 * MINUTE;
 
-/// All running operators: at most one a region, and when each is to be looked after.
+/// The running operators, at most one for each region, and the recently ended ones.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Operators {
     running: SortedMap<RegionId, Operator>,
     /// The last one of each region that has ended: when, and how.
     ended: SortedMap<RegionId, (Millis, OperatorEnd, Operator)>,
+    /// The time of each operator's next push, earliest first.
     pushes: SortedSet<(Millis, RegionId)>,
+    /// The number of running operators of the kind `Replica`.
     replica: usize,
 }
 
@@ -304,14 +316,14 @@ impl Operators {
     }
 
     pub(super) fn remember(&mut self, now: Millis, status: OperatorEnd, operator: Operator) {
-        self.ended.retain(|_, (at, ..)| now.since(*at) < REMEMBERED_MS);
+        self.ended.retain(|_, (ended_at, ..)| now.since(*ended_at) < REMEMBERED_MS);
         self.ended.insert(operator.region, (now, status, operator));
     }
 
     /// The last operator on this region that has ended, as long as PD knows of it.
     pub(super) fn last(&self, now: Millis, region: RegionId) -> Option<(OperatorEnd, &Operator)> {
-        let (at, status, operator) = self.ended.get(&region)?;
-        (now.since(*at) < REMEMBERED_MS).then_some((*status, operator))
+        let (ended_at, status, operator) = self.ended.get(&region)?;
+        (now.since(*ended_at) < REMEMBERED_MS).then_some((*status, operator))
     }
 
     /// All of them by ascending region id.
@@ -324,14 +336,14 @@ impl Operators {
         self.replica
     }
 
-    /// When the first of them wants to be looked after.
+    /// The time of the earliest push.
     pub(super) fn next_push(&self) -> Option<Millis> {
-        self.pushes.first().map(|(at, _)| *at)
+        self.pushes.first().map(|(push_at, _)| *push_at)
     }
 
-    /// The region of one that wants to be looked after by `now`.
+    /// The region of an operator whose push is due by `now`.
     pub(super) fn due(&self, now: Millis) -> Option<RegionId> {
-        self.pushes.first().filter(|(at, _)| *at <= now).map(|(_, region)| *region)
+        self.pushes.first().filter(|(push_at, _)| *push_at <= now).map(|(_, region)| *region)
     }
 
     pub(super) fn add(&mut self, operator: Operator) {
@@ -351,7 +363,8 @@ impl Operators {
         Some(operator)
     }
 
-    /// Looks after the operator on a region, if there is one, and puts off its next turn.
+    /// Advances the region's operator, and after a push schedules the next. `None` if there is no
+    /// operator, or this release fails to push it.
     pub(super) fn advance(
         &mut self,
         now: Millis,

@@ -1,5 +1,5 @@
-//! Where the rule checker would leave a Region if it had all the time it needs, and why it could do
-//! no more. Nothing but this one Region changes meanwhile.
+//! Forecasts the members that the rule checker would give a Region in the end, and explains the
+//! rules that it could not meet. Nothing but this one Region changes meanwhile.
 
 use std::sync::Arc;
 
@@ -20,7 +20,7 @@ use crate::base::store::{StoreMeta, StoreState};
 use crate::proto::placement::Rule;
 use crate::proto::setting::ScheduleConfig;
 
-/// The moment of every decision. A store that is alive has sent its heartbeat then.
+/// The time of every decision. A store that is alive has sent its heartbeat then.
 pub(crate) const NOW: Millis = Millis(HOUR);
 
 /// PD's rule checker with fixed stores and rules.
@@ -46,7 +46,8 @@ pub struct Shortfall {
     pub hindrance: Hindrance,
 }
 
-/// The first of PD's filters that no store passes. PD: `replica_strategy.go:SelectStoreToAdd`.
+/// Why PD finds no store for a peer: the first of its filters that no store passes.
+/// PD: `replica_strategy.go:SelectStoreToAdd`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Hindrance {
     /// Every store of the engine that is in service already has a peer of the Region.
@@ -61,21 +62,21 @@ pub enum Hindrance {
     Checker,
 }
 
-/// One of these stores for each place at the rule's isolation level. PD checks that level only when
-/// it adds a peer, so peers share a place if labels or the rule have changed since. A store without
-/// the label may be anywhere.
+/// Keeps one of these stores for each location at the rule's isolation level. PD checks that level
+/// only when it adds a peer, so peers may share a location if labels or the rule have changed
+/// since. A store without the label is always kept, as it may be anywhere.
 pub(crate) fn apart<'a>(
     rule: &Rule,
     stores: impl IntoIterator<Item = &'a StoreMeta>,
 ) -> Vec<&'a StoreMeta> {
-    let mut apart = Vec::new();
+    let mut isolated = Vec::new();
     for store in stores {
-        let is_anywhere = store.label(&rule.isolation_level).is_empty();
-        if apart.is_empty() || is_anywhere || is_isolated(store, rule, &apart) {
-            apart.push(store);
+        let is_unlabelled = store.label(&rule.isolation_level).is_empty();
+        if isolated.is_empty() || is_unlabelled || is_isolated(store, rule, &isolated) {
+            isolated.push(store);
         }
     }
-    apart
+    isolated
 }
 
 impl<'a> Outlook<'a> {
@@ -92,7 +93,7 @@ impl<'a> Outlook<'a> {
     }
 
     /// The Region after every operator that PD would make for it. `down` are the peers that never
-    /// answer, and the Region must not reach across the edge of a rule.
+    /// answer. The Region must not cross the boundary of a rule.
     pub(crate) fn repaired(&self, region: Region, down: &[Peer]) -> RegionInfo {
         let cluster = ClusterInfo {
             now: NOW,
@@ -105,17 +106,23 @@ impl<'a> Outlook<'a> {
             config: &self.config,
         };
         let rules = self.rules.at(&region.start);
-        // Each peer is added or removed once, and may then change its role and its place.
-        let most = 3 * (region.peers.len() as u64 + rules.iter().map(|it| it.count).sum::<u64>());
+        // Each peer is added or removed once, and may then change its role and its location.
+        let wanted_peers: u64 = rules.iter().map(|rule| rule.count).sum();
+        let max_repairs = 3 * (region.peers.len() as u64 + wanted_peers);
         let mut info = RegionInfo::unreported(Arc::new(region), 0);
         info.down_peers = down.iter().map(|peer| (*peer, HOUR)).collect();
-        for new in (0..most).map(|at| PeerId(u64::MAX - most + at)) {
+
+        for round in 0..max_repairs {
+            // The checker needs a leader: keep the last one, or else take a voter that is alive.
             let stays = |leader: &Peer| info.region.peer(leader.id) == Some(*leader);
             let can_lead = |peer: &Peer| peer.role != PeerRole::Learner && !info.is_down(peer.id);
             let successor = || info.region.peers.iter().copied().find(can_lead);
             info.leader = info.leader.filter(stays).or_else(successor);
+
+            // Apply the repair at once. A new peer gets an id above all real ones.
             let CheckResult::Repair(repair) = check(&cluster, &info) else { break };
-            let mut peers = members_after(&info, repair.change, new);
+            let new_peer = PeerId(u64::MAX - max_repairs + round);
+            let mut peers = members_after(&info, repair.change, new_peer);
             if let Change::TransferLeader(to) = repair.change {
                 info.leader = info.region.peer_on(to);
             }
@@ -138,42 +145,58 @@ impl<'a> Outlook<'a> {
 
     /// Whether a store stays in service.
     pub(crate) fn stays(&self, store: StoreId) -> bool {
-        self.stores.get(&store).is_some_and(|it| it.state == StoreState::Up && !it.is_down(NOW))
+        self.stores
+            .get(&store)
+            .is_some_and(|record| record.state == StoreState::Up && !record.is_down(NOW))
     }
 
+    /// How many peers a rule lacks on stores that stay in service, and why; `None` if it lacks
+    /// none.
     fn shortfall(&self, region: &Region, fit: &RuleFit<'_>) -> Option<Shortfall> {
         let rule = fit.rule;
-        let (beside, leaving): (Vec<&StoreMeta>, Vec<&StoreMeta>) =
+        let (staying, leaving): (Vec<&StoreMeta>, Vec<&StoreMeta>) =
             fit.stores.iter().partition(|store| self.stays(store.id));
-        let beside = apart(rule, beside);
-        let missing = rule.count.checked_sub(beside.len() as u64).filter(|count| *count > 0)?;
-        let mut open: Vec<&StoreRecord> = self.stores.values().collect();
-        let mut is_none_left = |keeps: &dyn Fn(&StoreMeta) -> bool| {
-            open.retain(|store| keeps(&store.meta));
-            open.is_empty()
-        };
-        let is_free = |store: &StoreMeta| {
-            store.engine == rule.engine()
-                && self.stays(store.id)
-                && region.peer_on(store.id).is_none()
-        };
-        let hindrance = if is_none_left(&is_free) {
-            // A new store has to meet the rule, so the rule is the better explanation.
-            match (rule.constraints.iter().any(|it| it.key != "engine"), &rule.isolation_level) {
-                (true, _) => Hindrance::Constraints,
-                (false, level) if !level.is_empty() => Hindrance::Isolation,
-                (false, _) => Hindrance::TooFewStores,
-            }
-        } else if is_none_left(&|store| rule.admits(store)) {
-            Hindrance::Constraints
-        } else if is_none_left(&|store| beside.is_empty() || is_isolated(store, rule, &beside)) {
-            Hindrance::Isolation
-        } else if open.iter().all(|store| store.is_low_space(|| 0, &self.config)) {
-            Hindrance::LowSpace(open.iter().map(|store| store.meta.id).collect())
-        } else {
-            Hindrance::Checker
-        };
+        let staying = apart(rule, staying);
+        let missing = rule.count.saturating_sub(staying.len() as u64);
+        if missing == 0 {
+            return None;
+        }
+        let hindrance = self.hindrance(region, rule, &staying);
         let leaving = leaving.iter().map(|store| store.id).collect();
         Some(Shortfall { rule: rule.clone(), missing, leaving, hindrance })
+    }
+
+    /// Applies PD's filters in turn, to find the one that leaves no store for another peer of the
+    /// rule. `staying` are the stores of its present peers.
+    fn hindrance(&self, region: &Region, rule: &Rule, staying: &[&StoreMeta]) -> Hindrance {
+        let is_free = |store: &&StoreRecord| {
+            store.meta.engine == rule.engine()
+                && self.stays(store.meta.id)
+                && region.peer_on(store.meta.id).is_none()
+        };
+        let mut candidates: Vec<&StoreRecord> = self.stores.values().filter(is_free).collect();
+        if candidates.is_empty() {
+            // A new store has to meet the rule, so the rule is the better explanation.
+            return if rule.constraints.iter().any(|constraint| constraint.key != "engine") {
+                Hindrance::Constraints
+            } else if !rule.isolation_level.is_empty() {
+                Hindrance::Isolation
+            } else {
+                Hindrance::TooFewStores
+            };
+        }
+
+        candidates.retain(|store| rule.admits(&store.meta));
+        if candidates.is_empty() {
+            return Hindrance::Constraints;
+        }
+        candidates.retain(|store| staying.is_empty() || is_isolated(&store.meta, rule, staying));
+        if candidates.is_empty() {
+            return Hindrance::Isolation;
+        }
+        if candidates.iter().all(|store| store.is_low_space(|| 0, &self.config)) {
+            return Hindrance::LowSpace(candidates.iter().map(|store| store.meta.id).collect());
+        }
+        Hindrance::Checker
     }
 }

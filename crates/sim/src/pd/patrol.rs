@@ -1,41 +1,43 @@
-//! Which regions PD has yet to check, and when. PD patrols all regions round and round; since a
-//! check can only come out differently after something changed, only regions concerned by a change
-//! are visited here. PD: `checker/checker_controller.go`, `coordinator.go:PatrolRegions`.
+//! The queue of regions that PD has yet to check against their rules. The real PD patrols all
+//! regions in an endless loop. A check can only come out differently after a change, so here only
+//! the regions that a change concerns are visited. A blockage is a reason why PD cannot repair a
+//! region. PD: `checker/checker_controller.go`, `coordinator.go:PatrolRegions`.
 
 use crate::base::sorted::{SortedMap, SortedSet};
 
 use super::checker::Blockage;
 use crate::base::ids::{EventId, Millis, RegionId};
 
-/// How long after a change the next patrol comes by. PD: `patrol-region-interval`.
+/// The delay from a change to the next patrol. PD: `patrol-region-interval`.
 pub(super) const PATROL_MS: u64 = 10;
 /// How many regions one patrol visits. PD: `patrolScanRegionLimit`.
 const PATROL_REGIONS: usize = 128;
 
-/// The regions to visit, and those PD can do nothing about.
+/// The regions to check, and those whose repair is blocked.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Patrol {
-    /// Something changed.
+    /// Regions that a change concerns.
     dirty: SortedSet<RegionId>,
-    /// Stores have room for them again at this moment.
+    /// Regions that wait for a store limit or a merge, by the time of their next check.
     waiting: SortedSet<(Millis, RegionId)>,
+    /// The same times, by region.
     waits_until: SortedMap<RegionId, Millis>,
-    /// There are as many operators as may be.
+    /// Regions that wait because `replica-schedule-limit` is reached.
     parked: SortedSet<RegionId>,
-    /// What changed last, for each region of the three lists. A region that is settled stays here
-    /// without a cause: to remove it would move the thousands behind it.
+    /// The last change that concerns each queued region. A region that needs nothing stays here
+    /// with `None`: removing it would shift the thousands of entries behind it.
     why: SortedMap<RegionId, Option<EventId>>,
     blocked: SortedMap<RegionId, Vec<Blockage>>,
     /// The blockage reported last, of each region that is blocked.
     reported: SortedMap<RegionId, Blockage>,
-    /// When a patrol comes by for what is dirty or parked.
+    /// The time of the next patrol for dirty or parked regions.
     due: Option<Millis>,
-    /// No patrol comes by before.
+    /// No patrol runs before this time.
     not_before: Millis,
 }
 
 impl Patrol {
-    /// Something about the region changed at `now`, because of `cause`.
+    /// Queues a region for a check, because the event `cause` concerns it.
     pub(super) fn mark(&mut self, now: Millis, region: RegionId, cause: Option<EventId>) {
         self.dirty.insert(region);
         if let Some(cause) = cause {
@@ -45,7 +47,7 @@ impl Patrol {
         self.resume(now);
     }
 
-    /// Every region that is blocked shall be checked again.
+    /// Queues every blocked region for another check.
     pub(super) fn mark_blocked(&mut self, now: Millis, cause: EventId) {
         let blocked: Vec<RegionId> = self.blocked.keys().copied().collect();
         for region in blocked {
@@ -53,46 +55,47 @@ impl Patrol {
         }
     }
 
-    /// The region needs a store that has no room before `at`.
-    pub(super) fn wait(&mut self, region: RegionId, at: Millis) {
-        if let Some(before) = self.waits_until.insert(region, at) {
-            self.waiting.remove(&(before, region));
+    /// Schedules the region's next check for the time `until`.
+    pub(super) fn wait(&mut self, region: RegionId, until: Millis) {
+        if let Some(previous) = self.waits_until.insert(region, until) {
+            self.waiting.remove(&(previous, region));
         }
-        self.waiting.insert((at, region));
+        self.waiting.insert((until, region));
     }
 
-    /// The region needs one operator more than may run.
+    /// Sets a region aside until `replica-schedule-limit` allows another operator.
     pub(super) fn park(&mut self, region: RegionId) {
         self.parked.insert(region);
     }
 
-    /// Nothing is to be done about the region: what changed before is no reason for what comes.
+    /// Forgets the last change of a region that needs nothing, so that no later operator names it
+    /// as its cause.
     pub(super) fn settle(&mut self, region: RegionId) {
         if let Some(cause) = self.why.get_mut(&region) {
             *cause = None;
         }
     }
 
-    /// What last changed about the region.
+    /// The last change that queued the region for a check.
     pub(super) fn why(&self, region: RegionId) -> Option<EventId> {
         self.why.get(&region).copied().flatten()
     }
 
-    /// The next patrol; `may_schedule` tells whether another operator may run.
+    /// The time of the next patrol; `may_schedule` tells whether another operator may run.
     pub(super) fn next_due(&self, may_schedule: bool) -> Option<Millis> {
-        let parked = (may_schedule && !self.parked.is_empty()).then_some(self.due).flatten();
-        let dirty = (!self.dirty.is_empty()).then_some(self.due).flatten();
-        let waiting = self.waiting.first().map(|(at, _)| *at);
-        let first = [parked, dirty, waiting].into_iter().flatten().min();
-        first.map(|at| at.max(self.not_before))
+        let has_work = !self.dirty.is_empty() || (may_schedule && !self.parked.is_empty());
+        let queued = if has_work { self.due } else { None };
+        let waiting = self.waiting.first().map(|(until, _)| *until);
+        let earliest = [queued, waiting].into_iter().flatten().min()?;
+        Some(earliest.max(self.not_before))
     }
 
-    /// The regions to visit at `now`, at most 128. They are off the lists then.
+    /// Takes the regions to check at `now` off the queues, at most 128.
     pub(super) fn take_batch(&mut self, now: Millis, may_schedule: bool) -> SortedSet<RegionId> {
-        // All at once: one by one, each would move the thousands behind it.
+        // Taken in one go: removing them one by one would shift thousands of entries each time.
         let mut batch = self.dirty.take_first(PATROL_REGIONS);
         while batch.len() < PATROL_REGIONS
-            && self.waiting.first().is_some_and(|(at, _)| *at <= now)
+            && self.waiting.first().is_some_and(|(until, _)| *until <= now)
             && let Some((_, region)) = self.waiting.pop_first()
         {
             self.waits_until.remove(&region);
@@ -105,6 +108,7 @@ impl Patrol {
         {
             batch.insert(region);
         }
+
         self.not_before = now.after(PATROL_MS);
         self.due = Some(self.not_before);
         if self.dirty.is_empty() && self.parked.is_empty() {
@@ -113,7 +117,7 @@ impl Patrol {
         batch
     }
 
-    /// A patrol that could have come by earlier, but for a halt or a limit, comes soon.
+    /// Moves a patrol that a halt or a limit has made overdue to one interval from now.
     pub(super) fn resume(&mut self, now: Millis) {
         if self.not_before < now {
             self.not_before = now.after(PATROL_MS);
@@ -125,14 +129,17 @@ impl Patrol {
         self.blocked.get(&region).map_or(&[], Vec::as_slice)
     }
 
-    /// Notes what keeps the region from being repaired, if anything, and returns what was noted
-    /// before.
-    pub(super) fn set_blockages(&mut self, region: RegionId, now: Vec<Blockage>) -> Vec<Blockage> {
-        let before = if now.is_empty() {
+    /// Replaces the region's blockages, and returns the previous ones.
+    pub(super) fn set_blockages(
+        &mut self,
+        region: RegionId,
+        blockages: Vec<Blockage>,
+    ) -> Vec<Blockage> {
+        let before = if blockages.is_empty() {
             self.reported.remove(&region);
             self.blocked.remove(&region)
         } else {
-            self.blocked.insert(region, now)
+            self.blocked.insert(region, blockages)
         };
         before.unwrap_or_default()
     }
@@ -141,13 +148,13 @@ impl Patrol {
         self.reported.insert(region, blockage);
     }
 
-    /// The blockage of the region to report again: the one reported last holds no more, and another
-    /// does.
+    /// A current blockage of the region to report, if the one reported last no longer holds.
     pub(super) fn outdated(&self, region: RegionId) -> Option<Blockage> {
         let last = self.reported.get(&region)?;
-        let now = self.blockages(region);
-        let holds = now.iter().any(|other| other.peer.id == last.peer.id && other.why == last.why);
-        if holds { None } else { now.first().copied() }
+        let current = self.blockages(region);
+        let holds =
+            current.iter().any(|other| other.peer.id == last.peer.id && other.why == last.why);
+        if holds { None } else { current.first().copied() }
     }
 
     /// The regions that are blocked, by ascending id.

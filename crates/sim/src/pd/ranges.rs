@@ -1,4 +1,4 @@
-//! Splitting and merging regions: ids for those who ask, and operators that ask leaders to.
+//! PD's side of splits and merges: it allocates the ids for a split, and makes the operators.
 //! PD: `cluster_worker.go:HandleAskBatchSplit`, `server/handler.go`, `checker/split_checker.go`.
 
 use super::Pd;
@@ -16,19 +16,19 @@ use crate::proto::refusal::Refusal;
 impl Pd {
     /// Gives a leader ids for the regions it is about to split off; none while scheduling is
     /// halted. PD: `ErrSchedulingIsHalted`.
-    pub(crate) fn ask_split(&mut self, now: Millis, asked: &AskSplit) -> Option<Vec<SplitId>> {
+    pub(crate) fn ask_split(&mut self, now: Millis, request: &AskSplit) -> Option<Vec<SplitId>> {
         if self.is_scheduling_halted() {
             return None;
         }
         let ids = &mut self.ids;
-        let peers = asked.region.peers.len();
-        let mut part = || SplitId {
+        let peers = request.region.peers.len();
+        let mut allocate_part = || SplitId {
             region: RegionId(ids.allocate()),
             peers: (0..peers).map(|_| PeerId(ids.allocate())).collect(),
         };
-        let parts: Vec<SplitId> = asked.keys.iter().map(|_| part()).collect();
+        let parts: Vec<SplitId> = request.keys.iter().map(|_| allocate_part()).collect();
         let new = parts.iter().map(|part| part.region);
-        self.merging.note_split(now, new.chain([asked.region.id]));
+        self.merging.note_split(now, new.chain([request.region.id]));
         Some(parts)
     }
 
@@ -40,6 +40,7 @@ impl Pd {
         self.check_admin(info)
     }
 
+    /// `operator add split-region`.
     pub(super) fn split_region(
         &mut self,
         now: Millis,
@@ -55,8 +56,8 @@ impl Pd {
         self.start(now, region, plan, vec![cause], events);
     }
 
-    /// Whether two regions may be merged: both have to be complete and healthy, since TiKV merges
-    /// only what every member can follow. PD: `handler.go:AddMergeRegionOperator`.
+    /// Checks that two regions may be merged. Both have to be complete and healthy, since every
+    /// member has to follow a merge in TiKV. PD: `handler.go:AddMergeRegionOperator`.
     pub(super) fn check_merge(
         &self,
         now: Millis,
@@ -76,14 +77,15 @@ impl Pd {
         if source.region.in_joint_state() || target.region.in_joint_state() {
             return Err(Refusal::MergeInJointState);
         }
+
         // A merge needs both regions on the same stores, so it must be possible to move the source
         // there.
-        let like_target = matched_members(source, target, || PeerId(0));
+        let moved_members = matched_members(source, target, || PeerId(0));
         if source.leader.is_none() || target.leader.is_none() {
             return Err(Refusal::OperatorExists(source.id()));
         }
-        if let Some(to) = like_target
-            && steps_toward(&self.cluster_info(now), source, &to).is_none()
+        if let Some(members) = moved_members
+            && steps_toward(&self.cluster_info(now), source, &members).is_none()
         {
             return Err(Refusal::OperatorExists(source.id()));
         }
@@ -105,8 +107,9 @@ impl Pd {
         self.start_merge(now, pair, OperatorName::AdminMergeRegion, &[cause], events);
     }
 
-    /// Two operators: the source's first moves its members to the target's stores, then asks its
-    /// leader to merge; the target's waits. PD: `create_operator.go:CreateMergeRegionOperator`.
+    /// Starts the two operators of a merge. The source's moves its members to the target's stores,
+    /// then asks its leader to merge; the target's waits.
+    /// PD: `create_operator.go:CreateMergeRegionOperator`.
     pub(super) fn start_merge(
         &mut self,
         now: Millis,
@@ -123,6 +126,7 @@ impl Pd {
         let mut steps = members.map_or_else(Vec::new, |members| {
             steps_toward(&cluster, from, &members).expect("checked: a member can lead")
         });
+
         let merge = |is_passive| OpStep::MergeRegion {
             from: from.region.clone(),
             to: to.region.clone(),
@@ -131,6 +135,7 @@ impl Pd {
         // Only the source's leader is asked to merge. TiKV does the rest, and PD sees the result in
         // the target's range.
         steps.push(merge(false));
+
         let plans = [(source, steps), (target, vec![merge(true)])];
         for (region, steps) in plans {
             let brief = format!("merge: region {source} to {target}");
@@ -139,7 +144,8 @@ impl Pd {
         }
     }
 
-    /// A region that reaches across the edge of a rule is split there.
+    /// Starts splitting a region at `keys`, the rule boundaries inside it. Returns the step to
+    /// send.
     pub(super) fn split_at_rules(
         &mut self,
         now: Millis,
@@ -155,24 +161,24 @@ impl Pd {
     }
 }
 
-/// The members a source has to have to be on the target's stores in the target's roles; `None` if
-/// it is. PD: `isRegionMatch`.
+/// The members that put the source on the target's stores, in the target's roles; `None` if it is
+/// there already. `allocate_id` names new peers. PD: `isRegionMatch`.
 fn matched_members(
     source: &RegionInfo,
     target: &RegionInfo,
-    mut new: impl FnMut() -> PeerId,
+    mut allocate_id: impl FnMut() -> PeerId,
 ) -> Option<Vec<Peer>> {
     if source.region.is_on_stores_of(&target.region) {
         return None;
     }
     let matched = target.region.peers.iter().map(|peer| {
-        let there = source.region.peer_on(peer.store).map(|there| there.id);
-        Peer { id: there.unwrap_or_else(&mut new), ..*peer }
+        let existing = source.region.peer_on(peer.store).map(|existing| existing.id);
+        Peer { id: existing.unwrap_or_else(&mut allocate_id), ..*peer }
     });
     Some(matched.collect())
 }
 
-/// PD: `create_operator.go:CreateSplitRegionOperator`.
+/// The plan of a split operator. PD: `create_operator.go:CreateSplitRegionOperator`.
 fn split_plan(info: &RegionInfo, name: OperatorName, policy: SplitPolicy, keys: Vec<Key>) -> Plan {
     let mut brief = format!("split: region {} use policy {policy}", info.id());
     if !keys.is_empty() {

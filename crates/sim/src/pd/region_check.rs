@@ -1,4 +1,4 @@
-//! What PD counts regions by: `region check …` and the gauges of the same names.
+//! PD's region statistics: the lists of `pd-ctl region check …`, and the gauges of the same names.
 //! PD: `pkg/statistics/region_collection.go:Observe`.
 
 use super::Pd;
@@ -9,7 +9,7 @@ use crate::base::store::StoreState;
 /// A region of at most this size counts as empty, in MiB. PD: `EmptyRegionApproximateSize`.
 const EMPTY_REGION_MIB: u64 = 1;
 
-/// Something that may be the matter with a region, as PD tells it from what leaders report.
+/// A condition by which PD lists regions, from what their leaders report.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum RegionCheck {
     /// It has fewer members than its rules ask for.
@@ -93,26 +93,27 @@ impl Pd {
             let Some(wanted) = self.wanted_members(info) else { continue };
             for check in RegionCheck::ALL {
                 // Only this check looks up the store of each member, which takes most of the time.
-                let may_show = has_offline || check != RegionCheck::OfflinePeer;
-                counts.0[check as usize] += u64::from(may_show && self.shows(info, wanted, check));
+                let may_match = has_offline || check != RegionCheck::OfflinePeer;
+                counts.0[check as usize] += u64::from(may_match && self.shows(info, wanted, check));
             }
         }
         counts
     }
 
-    /// The number of members that a region's rules ask for, if PD checks the region. It does so
-    /// when a heartbeat arrives, so one that nobody has reported is in no list. Neither is one that
-    /// would have to be split before any rule applies.
+    /// The number of members that a region's rules ask for; `None` if the region is in no list. PD
+    /// classifies a region when its heartbeat arrives, so it skips one without a leader. It also
+    /// skips one that would have to be split before any rule applies.
     fn wanted_members(&self, info: &RegionInfo) -> Option<u64> {
         info.leader?;
         Some(self.rules.for_region(&info.region)?.iter().map(|rule| rule.count).sum())
     }
 
+    /// Whether `check` lists a region whose rules ask for `wanted` members.
     fn shows(&self, info: &RegionInfo, wanted: u64, check: RegionCheck) -> bool {
         let members = &info.region.peers;
         match check {
             RegionCheck::MissPeer => (members.len() as u64) < wanted,
-            RegionCheck::ExtraPeer => wanted < members.len() as u64,
+            RegionCheck::ExtraPeer => members.len() as u64 > wanted,
             RegionCheck::DownPeer => !info.down_peers.is_empty(),
             RegionCheck::PendingPeer => !info.pending_peers.is_empty(),
             RegionCheck::OfflinePeer => members.iter().any(|peer| {

@@ -1,4 +1,4 @@
-//! PD's cache of regions: by id and by range, filled by region heartbeats, newest epoch wins.
+//! PD's cache of regions, by id and by range. Region heartbeats fill it, and the newest epoch wins.
 //! PD: `pkg/core/region.go`, `region_tree.go`.
 
 use crate::base::sorted::{SortedMap, SortedSet, Values};
@@ -9,7 +9,7 @@ use crate::base::ids::{Millis, PeerId, RegionId, StoreId};
 use crate::base::region::{Key, Peer, Region, RegionEpoch};
 use crate::proto::message::{RegionHeartbeat, RegionReplication};
 
-/// What PD believes of one region: what the last accepted region heartbeat said.
+/// A region as its last accepted heartbeat described it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RegionInfo {
     /// Range, epoch and members.
@@ -24,14 +24,14 @@ pub struct RegionInfo {
     pub pending_peers: Vec<Peer>,
     pub approximate_size_mib: u64,
     pub approximate_keys: u64,
-    /// What its leader says of DR Auto-Sync.
+    /// Its DR Auto-Sync status, as its leader reports it.
     pub replication: Option<RegionReplication>,
     /// Whether it was created anew by unsafe recovery, so that its small epoch is no sign of age.
     pub recreated: bool,
     /// Whether any leader's heartbeat replaces it, whatever its version: PD has only read it from
     /// its storage. See [`StoredRegions`](crate::release::StoredRegions).
     pub replaceable: bool,
-    /// Whether it has made another region's heartbeat stale.
+    /// Whether another region's heartbeat has been refused because of this one.
     pub has_refused: bool,
     pub last_heartbeat: Millis,
 }
@@ -101,6 +101,7 @@ fn is_recreated(region: &Region) -> bool {
     region.epoch == first && !(region.start.is_empty() && region.end.is_empty())
 }
 
+/// The changes that a heartbeat has made to the cache.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(super) struct RegionChange {
     /// PD did not know the region, or knew an older epoch of it.
@@ -111,7 +112,7 @@ pub(super) struct RegionChange {
     pub(super) health: bool,
     /// Members that were not down before.
     pub(super) newly_down: Vec<Peer>,
-    /// Regions that gave way because this one covers their range with a newer version.
+    /// Regions that were dropped because this one covers their range with a newer version.
     pub(super) evicted: Vec<RegionId>,
 }
 
@@ -122,7 +123,7 @@ impl RegionChange {
     }
 }
 
-/// What a store holds, by the regions that list a member there.
+/// The number and size of the regions that list a member on a store.
 #[derive(Clone, Copy, Debug, Default)]
 struct Held {
     regions: u64,
@@ -177,12 +178,13 @@ impl RegionTree {
         self.leaders_on.get(&store).unwrap_or(NONE)
     }
 
-    /// Regions that share a key with `start`..`end`, by range. An empty `end` is unbounded.
+    /// The regions that overlap `start`..`end`, in key order. An empty `end` is unbounded.
     pub(super) fn in_range<'a>(
         &'a self,
         start: &'a Key,
         end: &'a Key,
     ) -> impl Iterator<Item = &'a RegionInfo> + 'a {
+        // The last region that starts at or before `start` may reach into the range.
         let before = self.by_start.range(..=start).next_back();
         let after = self.by_start.range((Bound::Excluded(start), Bound::Unbounded));
         before
@@ -193,44 +195,37 @@ impl RegionTree {
             .take_while(|info| end.is_empty() || info.region.start < *end)
     }
 
-    /// The regions that end where this one begins, and begin where it ends.
+    /// The previous and the next region, each only if it is directly adjacent.
     /// PD: `GetAdjacentRegions`.
     pub(super) fn neighbours(&self, region: &Region) -> [Option<&RegionInfo>; 2] {
-        let before = self.by_start.range(..&region.start).next_back().map(|(_, id)| id);
-        let after = self.by_start.get(&region.end).filter(|_| !region.end.is_empty());
-        let [before, after] = [before, after].map(|id| id.and_then(|id| self.by_id.get(id)));
-        [before.filter(|info| info.region.end == region.start), after]
+        let previous = self.by_start.range(..&region.start).next_back();
+        let previous = previous.and_then(|(_, id)| self.by_id.get(id));
+        let next = if region.end.is_empty() { None } else { self.by_start.get(&region.end) };
+        let next = next.and_then(|id| self.by_id.get(id));
+        [previous.filter(|info| info.region.end == region.start), next]
     }
 
-    /// Takes in a heartbeat and says what it changed, or `None` if it is stale: older than what
-    /// is cached of the same region (version, conf_ver or term), or than a region whose range it
-    /// overlaps (version only). PD: `region.go:PreCheckPutRegion`.
+    /// Caches a reported region, and drops those that it overlaps. Returns what has changed, or
+    /// `None` if the report is stale. PD: `region.go:PreCheckPutRegion`.
     pub(super) fn put(&mut self, info: RegionInfo) -> Option<RegionChange> {
         let overlapped = self.overlapped(&info.region);
-        let epoch = info.epoch();
         let origin = self.by_id.get(&info.id());
-        let counts = |known: &RegionInfo| !known.replaceable || info.leader.is_none();
-        // Heartbeats may arrive late, and a region that was split or merged away may still have a
-        // leader that does not know. A region of an older version never takes another's keys.
-        let is_stale = origin.filter(|origin| counts(origin)).is_some_and(|origin| {
-            let behind = 0 < info.term && info.term < origin.term;
-            let known = origin.epoch();
-            behind || epoch.version < known.version || epoch.conf_ver < known.conf_ver
-        }) || overlapped
-            .iter()
-            .map(|id| &self.by_id[id])
-            .any(|other| counts(other) && epoch.version < other.epoch().version);
         // Unsafe recovery creates regions with the smallest epoch. They replace regions that are
         // lost for good, so PD lets them in.
-        if is_stale && !info.recreated {
+        if self.is_stale(&info, origin, &overlapped) && !info.recreated {
             return None;
         }
+
         let mut change = differences(origin, &info);
-        overlapped.iter().for_each(|id| self.forget(*id));
+        for id in &overlapped {
+            self.forget(*id);
+        }
         change.evicted = overlapped;
         self.note_leader(&info);
-        let grows = |old: &RegionInfo| old.approximate_size_mib != info.approximate_size_mib;
-        if change.meta || self.by_id.get(&info.id()).is_some_and(grows) {
+
+        // The index by range and the stores' totals change only with the metadata or the size.
+        let is_resized = |old: &RegionInfo| old.approximate_size_mib != info.approximate_size_mib;
+        if change.meta || self.by_id.get(&info.id()).is_some_and(is_resized) {
             self.remove(info.id());
             self.insert(info);
         } else {
@@ -239,16 +234,46 @@ impl RegionTree {
         Some(change)
     }
 
-    /// The region that PD has only read from its storage and that makes a heartbeat stale, the
-    /// first time that it does.
+    /// Whether a report is older than `origin`, the same region in the cache (by version, conf_ver
+    /// or term), or than a region that it overlaps (by version only). Heartbeats may arrive late,
+    /// and a region that was split or merged away may still have a leader that does not know.
+    fn is_stale(
+        &self,
+        info: &RegionInfo,
+        origin: Option<&RegionInfo>,
+        overlapped: &[RegionId],
+    ) -> bool {
+        let epoch = info.epoch();
+        // A replaceable region gives way to any leader's heartbeat.
+        let can_refuse = |cached: &RegionInfo| !cached.replaceable || info.leader.is_none();
+        if let Some(origin) = origin
+            && can_refuse(origin)
+        {
+            let has_older_term = info.term > 0 && info.term < origin.term;
+            let cached = origin.epoch();
+            if has_older_term || epoch.version < cached.version || epoch.conf_ver < cached.conf_ver
+            {
+                return true;
+            }
+        }
+        let mut others = overlapped.iter().map(|id| &self.by_id[id]);
+        others.any(|other| can_refuse(other) && epoch.version < other.epoch().version)
+    }
+
+    /// The region, only loaded from storage, because of which a heartbeat was refused. Each such
+    /// region is returned only once, so that the refusal is emitted once.
     pub(super) fn first_refusal(&mut self, reported: &Region) -> Option<RegionId> {
         let is_in_the_way = |id: &RegionId| {
-            let known = &self.by_id[id];
-            known.leader.is_none() && reported.epoch.version < known.epoch().version
+            let cached = &self.by_id[id];
+            cached.leader.is_none() && reported.epoch.version < cached.epoch().version
         };
-        let by = self.overlapped(reported).into_iter().find(is_in_the_way)?;
-        let known = self.by_id.get_mut(&by)?;
-        (!std::mem::replace(&mut known.has_refused, true)).then_some(by)
+        let id = self.overlapped(reported).into_iter().find(is_in_the_way)?;
+        let cached = self.by_id.get_mut(&id)?;
+        if cached.has_refused {
+            return None;
+        }
+        cached.has_refused = true;
+        Some(id)
     }
 
     /// Forgets one region. PD: `RemoveRegionIfExist`.
@@ -267,8 +292,8 @@ impl RegionTree {
     /// Other regions whose range overlaps `region`.
     fn overlapped(&self, region: &Region) -> Vec<RegionId> {
         // The usual heartbeat repeats a cached range, and cached ranges are disjoint.
-        if self.by_id.get(&region.id).is_some_and(|known| {
-            known.region.start == region.start && known.region.end == region.end
+        if self.by_id.get(&region.id).is_some_and(|cached| {
+            cached.region.start == region.start && cached.region.end == region.end
         }) {
             return Vec::new();
         }
@@ -278,9 +303,10 @@ impl RegionTree {
             .collect()
     }
 
+    /// Updates the index of leaders by store.
     fn note_leader(&mut self, info: &RegionInfo) {
         let id = info.id();
-        if let Some(old) = self.by_id.get(&id).and_then(|known| known.leader) {
+        if let Some(old) = self.by_id.get(&id).and_then(|cached| cached.leader) {
             self.leaders_on.entry(old.store).or_default().remove(&id);
         }
         if let Some(new) = info.leader {
@@ -288,6 +314,7 @@ impl RegionTree {
         }
     }
 
+    /// Adds a region to the indexes by id and range, and to its stores' totals.
     fn insert(&mut self, info: RegionInfo) {
         for peer in &info.region.peers {
             let held = self.held_by.entry(peer.store).or_default();
@@ -299,6 +326,7 @@ impl RegionTree {
         self.by_id.insert(info.id(), info);
     }
 
+    /// Undoes `insert`. The index of leaders is left to the caller.
     fn remove(&mut self, id: RegionId) {
         let Some(info) = self.by_id.remove(&id) else {
             return;
@@ -313,7 +341,7 @@ impl RegionTree {
     }
 }
 
-/// What a heartbeat changes: PD writes down and checks again only what has changed.
+/// Compares a heartbeat with the cached region: PD persists and rechecks only what has changed.
 /// PD: `region.go:GenerateRegionGuideFunc`.
 fn differences(origin: Option<&RegionInfo>, info: &RegionInfo) -> RegionChange {
     let Some(origin) = origin else {
@@ -331,11 +359,13 @@ fn differences(origin: Option<&RegionInfo>, info: &RegionInfo) -> RegionChange {
         .map(|(peer, _)| *peer)
         .filter(|peer| !origin.is_down(peer.id))
         .collect();
-    let fewer_down = info.down_peers.len() < origin.down_peers.len() + newly_down.len();
+    let some_recovered = info.down_peers.len() < origin.down_peers.len() + newly_down.len();
     RegionChange {
         meta: origin.region != info.region,
         leader: origin.leader.map(|peer| peer.id) != info.leader.map(|peer| peer.id),
-        health: !newly_down.is_empty() || fewer_down || origin.pending_peers != info.pending_peers,
+        health: !newly_down.is_empty()
+            || some_recovered
+            || origin.pending_peers != info.pending_peers,
         newly_down,
         evicted: Vec::new(),
     }

@@ -1,9 +1,9 @@
 //! DR Auto-Sync: how PD tells TiKV to replicate over two data centres, and which stores TiKV may
 //! talk to while it cannot. PD: `pkg/replication/replication_mode.go`.
 //!
-//! PD looks at the stores twice a second. Where the second data centre is lost it waits until
-//! every store of the first knows (`async_wait`), and only then lets the first go on alone
-//! (`async`). With both states goes the list of the first one's stores: TiKV sends to no other.
+//! PD checks the stores twice a second. If the second (DR) data centre is lost, it waits until
+//! every store of the primary knows (`async_wait`), and only then lets the primary go on alone
+//! (`async`). Both states carry the list of the primary's stores: TiKV sends to no other.
 
 use crate::base::sorted::SortedMap;
 use std::sync::Arc;
@@ -17,9 +17,9 @@ use crate::proto::event::{EventKind, EventLog, Subject};
 use crate::proto::message::{Integrity, RegionReplication};
 use crate::proto::replication::{DrState, DrStatus, ReplicationMode, ReplicationOption};
 
-/// How often PD looks. PD: `tickInterval`.
+/// How often PD checks the stores. PD: `tickInterval`.
 const TICK_MS: u64 = 500;
-/// PD does not look in the first minute of its life. PD: `idleTimeout`.
+/// PD does not check them in its first minute. PD: `idleTimeout`.
 const IDLE_MS: u64 = MINUTE;
 
 /// PD's part of DR Auto-Sync.
@@ -33,7 +33,7 @@ pub struct Replication {
     dr_replicas: u64,
     wait_store_ms: u64,
     status: Option<Arc<DrStatus>>,
-    /// The state that each store has said it is in.
+    /// The id of the state that each store has reported.
     acknowledged: SortedMap<StoreId, u64>,
     /// Up to which key the regions have recovered since the present state began.
     recovered_to: Key,
@@ -58,7 +58,7 @@ impl Default for Replication {
     }
 }
 
-/// The stores of both data centres that hold voters, by whether PD hears of them.
+/// The stores with voters in each data centre, by whether they are up or down.
 #[derive(Debug, Default)]
 struct Census {
     primary_up: Vec<StoreId>,
@@ -138,7 +138,7 @@ impl Replication {
         }
     }
 
-    /// Looks at the stores. PD: `tickUpdateState`.
+    /// Switches the state if a data centre was lost or has come back. PD: `tickUpdateState`.
     pub(super) fn tick(
         &mut self,
         now: Millis,
@@ -147,16 +147,20 @@ impl Replication {
         ids: &mut IdAllocator,
         events: &mut EventLog,
     ) {
-        let Some(status) = self.status.clone().filter(|_| self.next_tick <= now) else { return };
+        if now < self.next_tick {
+            return;
+        }
+        let Some(status) = self.status.clone() else { return };
         self.next_tick = now.after(TICK_MS);
+
         let census = self.census(now, stores, regions);
         let can_sync = self.can_sync(&census);
         let up = census.primary_up.clone();
-        let lost = !can_sync && self.has_majority(&census);
-        // The first data centre goes on alone only once all its stores know to which stores they
-        // may send (AsyncWait).
-        let to = match status.state {
-            DrState::Sync if lost => Some((DrState::AsyncWait, up)),
+        let is_centre_lost = !can_sync && self.has_majority(&census);
+        // The next state, with the stores that are available in it. The primary goes on alone only
+        // once all its stores know to which stores they may send (AsyncWait).
+        let next = match status.state {
+            DrState::Sync if is_centre_lost => Some((DrState::AsyncWait, up)),
             DrState::AsyncWait if can_sync => Some((DrState::Sync, Vec::new())),
             DrState::AsyncWait if status.available_stores != up => Some((DrState::AsyncWait, up)),
             DrState::AsyncWait if self.all_know(&up, &status) => Some((DrState::Async, up)),
@@ -164,21 +168,23 @@ impl Replication {
             DrState::Async if status.available_stores != up && self.all_know(&up, &status) => {
                 Some((DrState::Async, up))
             }
-            DrState::SyncRecover if lost => Some((DrState::Async, up)),
+            DrState::SyncRecover if is_centre_lost => Some((DrState::Async, up)),
             // The second data centre is back, but lacks what was written meanwhile. The state is
             // Sync again once every region has reported that nothing is missing there.
-            DrState::SyncRecover if !lost && self.has_recovered(regions) => {
+            DrState::SyncRecover if !is_centre_lost && self.has_recovered(regions) => {
                 Some((DrState::Sync, Vec::new()))
             }
             DrState::Sync | DrState::AsyncWait | DrState::Async | DrState::SyncRecover => None,
         };
-        if let Some((state, available)) = to {
+
+        if let Some((state, available)) = next {
             let records = stores.keys().filter_map(|store| events.latest(Subject::Record(*store)));
-            let why: Vec<EventId> = records.max().into_iter().chain([status.cause]).collect();
-            self.switch(now, state, available, why, ids, events);
+            let causes: Vec<EventId> = records.max().into_iter().chain([status.cause]).collect();
+            self.switch(now, state, available, causes, ids, events);
         }
     }
 
+    /// Enters a state under a new state id, which stores and regions then have to confirm.
     fn switch(
         &mut self,
         now: Millis,
@@ -197,8 +203,8 @@ impl Replication {
         self.recovered_to = Key::default();
     }
 
-    /// PD: `checkStoreStatus`. Stores that hold no voter do not count: those without a region, and
-    /// TiFlash.
+    /// Counts the stores of each data centre. Those without a voter do not count: empty ones, and
+    /// TiFlash. PD: `checkStoreStatus`.
     fn census(&self, now: Millis, stores: &StoreTable, regions: &RegionTree) -> Census {
         let mut census = Census::default();
         let counts = |store: &&StoreRecord| {
@@ -207,9 +213,9 @@ impl Replication {
                 && 0 < regions.count_on(store.meta.id)
         };
         for store in stores.values().filter(counts) {
-            let is_down = self.wait_store_ms <= store.silence_ms(now);
-            let place = store.meta.labels.get(&self.label_key).map_or("", String::as_str);
-            match (place == self.primary, place == self.dr, is_down) {
+            let is_down = store.silence_ms(now) >= self.wait_store_ms;
+            let centre = store.meta.labels.get(&self.label_key).map_or("", String::as_str);
+            match (centre == self.primary, centre == self.dr, is_down) {
                 (true, _, false) => census.primary_up.push(store.meta.id),
                 (true, _, true) => census.primary_down += 1,
                 (false, true, false) => census.dr_up += 1,
@@ -232,36 +238,38 @@ impl Replication {
     fn has_majority(&self, census: &Census) -> bool {
         let up = self.primary_replicas.saturating_sub(census.primary_down)
             + self.dr_replicas.saturating_sub(census.dr_down);
-        self.primary_replicas + self.dr_replicas < 2 * up
+        2 * up > self.primary_replicas + self.dr_replicas
     }
 
-    /// PD: `drCheckStoreStateUpdated`.
+    /// Whether all these stores have confirmed the state. PD: `drCheckStoreStateUpdated`.
     fn all_know(&self, stores: &[StoreId], status: &DrStatus) -> bool {
         let knows = |store: &StoreId| self.acknowledged.get(store) == Some(&status.state_id);
         stores.iter().all(knows)
     }
 
-    /// Whether every region's leader has said in this state that both data centres have all that
-    /// is committed. Goes on where it stopped. PD: `updateProgress`, `checkRegionRecover`.
+    /// Whether every region's leader has reported, in this state, that both data centres have all
+    /// committed entries. The scan resumes at the key where the last one stopped.
+    /// PD: `updateProgress`, `checkRegionRecover`.
     fn has_recovered(&mut self, regions: &RegionTree) -> bool {
         let Some(state_id) = self.status.as_ref().map(|status| status.state_id) else {
             return false;
         };
-        let whole = RegionReplication { state_id, state: Integrity::IntegrityOverLabel };
-        let mut to = self.recovered_to.clone();
+        let recovered = RegionReplication { state_id, state: Integrity::IntegrityOverLabel };
+        let mut scanned_to = self.recovered_to.clone();
         let mut complete = false;
         for info in regions.in_range(&self.recovered_to, &Key::default()) {
-            if info.replication != Some(whole) || to < info.region.start {
+            let is_after_hole = info.region.start > scanned_to;
+            if info.replication != Some(recovered) || is_after_hole {
                 break;
             }
-            to = info.region.end.clone();
-            complete = to.is_empty();
+            scanned_to = info.region.end.clone();
+            complete = scanned_to.is_empty();
         }
-        self.recovered_to = to;
+        self.recovered_to = scanned_to;
         complete
     }
 
-    /// What decides its future, for the fingerprint.
+    /// Feeds the state of DR Auto-Sync into the run's fingerprint.
     pub(crate) fn digest(&self, fold: &mut impl FnMut(u64)) {
         let Some(status) = &self.status else { return };
         fold(status.state_id << 2 ^ status.state as u64);

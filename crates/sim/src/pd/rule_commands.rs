@@ -23,6 +23,7 @@ impl Pd {
         self.rules.changed(change, None).all().to_vec()
     }
 
+    /// Checks each rule that a change writes, and then the whole list of rules that would result.
     pub(super) fn check_rules(&self, change: &RuleChange) -> Result<(), Refusal> {
         match change {
             RuleChange::Set(rule) => {
@@ -67,7 +68,7 @@ impl Pd {
             "ID should not be empty".to_owned()
         } else if *count == 0 {
             "invalid count 0".to_owned()
-        } else if rule.role == RuleRole::Leader && 1 < *count {
+        } else if rule.role == RuleRole::Leader && *count > 1 {
             format!("define multiple leaders by count {count}")
         } else if !has_store && !self.stores.is_empty() {
             format!("rule '{id}' from rule group '{group}' can not match any store")
@@ -105,14 +106,16 @@ impl Pd {
         }
     }
 
+    /// Applies `change` to the replication configuration, and also to the rule `pd/default` unless
+    /// that was changed separately.
     pub(super) fn set_replication_config(
         &mut self,
         now: Millis,
         cause: EventId,
         change: impl Fn(&mut Rule),
     ) {
-        if let Some(rule) =
-            self.rules.default_rule().filter(|rule| agrees(rule, &self.rules.config))
+        if let Some(rule) = self.rules.default_rule()
+            && agrees(rule, &self.rules.config)
         {
             let mut rule = Rule { set_by: Some(cause), ..rule.clone() };
             change(&mut rule);
@@ -123,6 +126,7 @@ impl Pd {
     }
 }
 
+/// Whether a rule has the count, location labels and isolation level of the configuration.
 fn agrees(rule: &Rule, config: &Rule) -> bool {
     rule.count == config.count
         && rule.location_labels == config.location_labels

@@ -19,7 +19,7 @@ pub(super) const DEFAULT_MAX_REPLICAS: u64 = 3;
 pub struct RuleSet {
     rules: Vec<Arc<Rule>>,
     ranges: Vec<RuleRange>,
-    /// Configured groups, which outlast their rules. A group with rules is as these have it.
+    /// Configured groups, which outlast their rules. If a group has rules, their copy of it counts.
     groups: SortedMap<String, RuleGroup>,
     /// `max-replicas`, `location-labels` and `isolation-level`. PD keeps them apart from the rule
     /// `pd/default`, which can be changed or deleted by itself.
@@ -71,9 +71,10 @@ impl RuleSet {
     /// The rules after a change, unchecked. PD: `ruleConfigPatch`.
     pub(super) fn changed(&self, change: &RuleChange, cause: Option<EventId>) -> RuleSet {
         let mut new = RuleSet { groups: self.groups(), ..self.clone() };
+        // Replaces the rule of the same name; a count of 0 only deletes it.
         let write = |new: &mut RuleSet, group: &str, rule: &Rule| {
             let rule = Rule { group: RuleGroup::named(group), set_by: cause, ..rule.clone() };
-            new.rules.retain(|known| known.name() != rule.name());
+            new.rules.retain(|existing| existing.name() != rule.name());
             if 0 < rule.count {
                 new.rules.push(Arc::new(Rule { table: self.table_of(&rule), ..rule }));
             }
@@ -86,20 +87,32 @@ impl RuleSet {
                 }
             }
             RuleChange::Batch(rules) => {
-                rules.iter().for_each(|rule| write(&mut new, &rule.group.id, rule))
+                for rule in rules {
+                    write(&mut new, &rule.group.id, rule);
+                }
             }
             RuleChange::Delete { group, id } => new.rules.retain(|rule| rule.name() != (group, id)),
-            RuleChange::SetGroup(group) => drop(new.groups.insert(group.id.clone(), group.clone())),
-            RuleChange::DeleteGroup(id) => drop(new.groups.remove(id)),
+            RuleChange::SetGroup(group) => {
+                new.groups.insert(group.id.clone(), group.clone());
+            }
+            RuleChange::DeleteGroup(id) => {
+                new.groups.remove(id);
+            }
             RuleChange::SetBundles { bundles, partial } => {
-                new.delete_groups(|id| !partial || bundles.iter().any(|new| new.group.id == id));
+                new.delete_groups(|id| {
+                    !partial || bundles.iter().any(|bundle| bundle.group.id == id)
+                });
                 for bundle in bundles {
                     new.groups.insert(bundle.group.id.clone(), bundle.group.clone());
-                    bundle.rules.iter().for_each(|rule| write(&mut new, &bundle.group.id, rule));
+                    for rule in &bundle.rules {
+                        write(&mut new, &bundle.group.id, rule);
+                    }
                 }
             }
             RuleChange::DeleteBundle(group) => new.delete_groups(|id| id == group),
         }
+
+        // A group with default settings needs no entry. Each rule carries a copy of its group.
         new.groups.retain(|id, group| *group != RuleGroup::named(id));
         for rule in &mut new.rules {
             let group = new.groups.get(&rule.group.id).cloned();
@@ -114,13 +127,13 @@ impl RuleSet {
         self.groups.retain(|id, _| !is_deleted(id));
     }
 
-    /// The table of a rule that has the name and the keys of one of TiDB's.
+    /// The table that a written rule belongs to, if it has the name and range of one of TiDB's.
     fn table_of(&self, rule: &Rule) -> Option<TableId> {
         let table = rule.start.table().filter(|table| table.0 < u64::MAX)?;
         let tiflash = Rule::tiflash(table, rule.count, None);
-        let mut known = self.rules.iter().map(|known| &**known).chain([&tiflash]);
-        let same = known.find(|known| known.name() == rule.name())?;
-        same.table.filter(|_| (&same.start, &same.end) == (&rule.start, &rule.end))
+        let mut existing = self.rules.iter().map(|existing| &**existing).chain([&tiflash]);
+        let same = existing.find(|existing| existing.name() == rule.name())?;
+        if same.start == rule.start && same.end == rule.end { same.table } else { None }
     }
 
     /// Checks that every key can have one leader. PD: `buildRuleList`, `checkApplyRules`.
@@ -131,7 +144,7 @@ impl RuleSet {
         if MAX_CUSTOM_RULES < self.rules.iter().filter(|rule| rule.is_custom()).count() {
             return Err(ConfigFault::TooManyRules);
         }
-        for (at, RuleRange { start, rules }) in self.ranges.iter().enumerate() {
+        for (index, RuleRange { start, rules }) in self.ranges.iter().enumerate() {
             let fault = if rules.is_empty() {
                 "no rule"
             } else if 1 < rules.iter().filter(|rule| rule.role == RuleRole::Leader).count() {
@@ -141,29 +154,30 @@ impl RuleSet {
             } else {
                 continue;
             };
-            let end = self.ranges.get(at + 1).map(|next| next.start.clone()).unwrap_or_default();
+            let end = self.ranges.get(index + 1).map(|next| next.start.clone()).unwrap_or_default();
             return Err(ConfigFault::RuleList(format!("{fault} for range {{{start}, {end}}}")));
         }
         Ok(())
     }
 
-    /// Writes a rule, in the place of one with the same group and id.
-    /// The group is configured as the rule has it.
+    /// Writes a rule, replacing one with the same group and id. The other rules of its group take
+    /// over its group settings.
     pub(super) fn set(&mut self, rule: Rule) {
-        self.rules.retain(|known| known.name() != rule.name());
-        let differs = |known: &Rule| known.group.id == rule.group.id && known.group != rule.group;
-        for known in self.rules.iter_mut().filter(|known| differs(known)) {
-            Arc::make_mut(known).group = rule.group.clone();
+        self.rules.retain(|existing| existing.name() != rule.name());
+        let differs =
+            |existing: &Rule| existing.group.id == rule.group.id && existing.group != rule.group;
+        for existing in self.rules.iter_mut().filter(|existing| differs(existing)) {
+            Arc::make_mut(existing).group = rule.group.clone();
         }
         self.rules.push(Arc::new(rule));
         self.arrange();
     }
 
-    /// Writes the rules of a table's placement policy in the place of those that it had; none takes
-    /// the policy away. Returns whether that is a change.
+    /// Replaces the rules of a table's placement policy; an empty list removes the policy. Returns
+    /// false if there was nothing to remove.
     pub(super) fn set_policy(&mut self, table: TableId, rules: Vec<Rule>) -> bool {
         let group = format!("TiDB_DDL_{table}");
-        if rules.is_empty() && !self.rules.iter().any(|known| known.group.id == group) {
+        if rules.is_empty() && !self.rules.iter().any(|existing| existing.group.id == group) {
             return false;
         }
         self.delete_groups(|id| id == group);
@@ -184,14 +198,14 @@ impl RuleSet {
         if 0 < count {
             self.set(rule);
         } else {
-            self.rules.retain(|known| known.name() != rule.name());
+            self.rules.retain(|existing| existing.name() != rule.name());
             self.arrange();
         }
         range
     }
 
-    /// The rules for a region, in order; `None` if it reaches across the edge of a rule, so that
-    /// it would have to be split first. PD: `GetRulesForApplyRegion`.
+    /// The rules for a region, in order; `None` if it crosses the boundary of a rule, so that it
+    /// would have to be split first. PD: `GetRulesForApplyRegion`.
     pub(super) fn for_region(&self, region: &Region) -> Option<&[Arc<Rule>]> {
         let next = self.ranges.partition_point(|range| range.start <= region.start);
         let crosses = |edge: &RuleRange| region.end.is_empty() || edge.start < region.end;
@@ -204,23 +218,24 @@ impl RuleSet {
         &self.ranges[self.place_of(key)].rules
     }
 
-    /// The first key from which on the same rules hold as for this one.
+    /// The start of the range of equal rules that contains `key`.
     pub(crate) fn start_at(&self, key: &Key) -> &Key {
         &self.ranges[self.place_of(key)].start
     }
 
-    /// The first range begins at the first key, so every key is in one.
+    /// The index of the range that contains `key`. There is one: the first begins at the first key.
     fn place_of(&self, key: &Key) -> usize {
         self.ranges.partition_point(|range| range.start <= *key) - 1
     }
 
     /// Where rules begin or end inside a region. PD: `RuleManager.GetSplitKeys`.
     pub(crate) fn edges_inside(&self, region: &Region) -> Vec<Key> {
-        let edges = self.ranges[self.place_of(&region.start) + 1..].iter().map(|it| &it.start);
+        let edges =
+            self.ranges[self.place_of(&region.start) + 1..].iter().map(|range| &range.start);
         edges.take_while(|edge| region.contains(edge)).cloned().collect()
     }
 
-    /// Whether places matter to some rule.
+    /// Whether any rule spreads its peers by location labels.
     pub(super) fn has_location_labels(&self) -> bool {
         self.rules.iter().any(|rule| !rule.location_labels.is_empty())
     }
@@ -230,48 +245,54 @@ impl RuleSet {
     fn arrange(&mut self) {
         self.rules.order_by(|a, b| place(a).cmp(&place(b)));
         let rules = &self.rules;
+
+        // The rules in force change only where one starts or ends.
         let first = Key::default();
         let edges = rules.iter().flat_map(|rule| [&rule.start, &rule.end]);
         let mut edges: Vec<&Key> = edges.chain([&first]).collect();
         edges.order();
         edges.dedup();
-        let mut opening: Vec<usize> = (0..rules.len()).collect();
-        opening.order_by_key(|at| &rules[*at].start);
-        let mut opening = opening.into_iter().peekable();
-        let mut here: Vec<usize> = Vec::new();
+
+        // Sweep over these keys, keeping the indexes of the active rules in order.
+        let mut by_start: Vec<usize> = (0..rules.len()).collect();
+        by_start.order_by_key(|index| &rules[*index].start);
+        let mut by_start = by_start.into_iter().peekable();
+        let mut active: Vec<usize> = Vec::new();
         let mut ranges = Vec::new();
         for edge in edges {
-            here.retain(|at| rules[*at].end.is_empty() || *edge < rules[*at].end);
-            while let Some(at) = opening.next_if(|at| rules[*at].start <= *edge) {
-                here.insert(here.partition_point(|other| *other < at), at);
+            active.retain(|index| rules[*index].end.is_empty() || *edge < rules[*index].end);
+            while let Some(index) = by_start.next_if(|index| rules[*index].start <= *edge) {
+                active.insert(active.partition_point(|other| *other < index), index);
             }
-            let rules = applied(here.iter().map(|at| &rules[*at]));
+            let rules = applied(active.iter().map(|index| &rules[*index]));
             ranges.push(RuleRange { start: edge.clone(), rules });
         }
         self.ranges = ranges;
     }
 }
 
-/// By what rules are ordered.
+/// The key by which rules are sorted.
 fn place(rule: &Rule) -> (u64, &str, u64, &str) {
     (rule.group.index, &rule.group.id, rule.index, &rule.id)
 }
 
-/// Of the rules for the same keys those that count. PD: `prepareRulesForApply`.
+/// Drops the overridden ones from the sorted rules of a range. An overriding group replaces all
+/// earlier groups, and an overriding rule the earlier ones of its group.
+/// PD: `prepareRulesForApply`.
 fn applied<'a>(rules: impl Iterator<Item = &'a Arc<Rule>>) -> Vec<Arc<Rule>> {
     let mut applied: Vec<Arc<Rule>> = Vec::new();
     let mut group = None;
-    let mut group_from = 0;
+    let mut group_start = 0;
     for rule in rules {
         if group != Some(&rule.group.id) {
             group = Some(&rule.group.id);
             if rule.group.overrides {
                 applied.clear();
             }
-            group_from = applied.len();
+            group_start = applied.len();
         }
         if rule.overrides {
-            applied.truncate(group_from);
+            applied.truncate(group_start);
         }
         applied.push(rule.clone());
     }

@@ -1,9 +1,9 @@
-//! Which schedulers run, and the one that people set on a store before they work on it:
-//! evict-leader takes every leader off it and lets none come.
+//! The list of schedulers, and evict-leader. Users add that before they work on a store: it moves
+//! every leader off the store, and keeps new ones away.
 //! PD: `pkg/schedule/schedulers/evict_leader.go`, `tools/pd-ctl/pdctl/command/scheduler.go`.
 //!
-//! PD picks a region and its new leader at random; here they are the next by id, and the store that
-//! leads least.
+//! PD picks a region and its new leader at random; here they are the next by id, and the store with
+//! the fewest leaders.
 
 use crate::base::sorted::SortedMap;
 
@@ -12,7 +12,6 @@ use super::balance_leader::next_interval;
 use super::operator::OperatorKind;
 use super::region_tree::RegionInfo;
 use super::scheduling::Plan;
-use super::steps::OpStep;
 use crate::base::ids::{EventId, Millis, RegionId, SECOND, StoreId};
 use crate::base::limits::MAX_SPAN_MS;
 use crate::base::region::PeerRole;
@@ -28,7 +27,7 @@ use crate::proto::setting::SchedulerKind;
 /// Leaders that one round takes off a store. PD: `EvictLeaderBatchSize`.
 const BATCH: u64 = 3;
 
-/// What is scheduled besides the checks of regions. It is on PD's disk.
+/// Which schedulers run, and their settings. PD persists these.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Schedulers {
     without_balance_leader: bool,
@@ -41,6 +40,7 @@ pub(super) struct Schedulers {
     paused: SortedMap<SchedulerKind, Millis>,
     /// Whether evict-leader was added under the present leader, which then need not load it.
     is_evict_added: bool,
+    /// When evict-leader runs next.
     due: Millis,
     interval: u64,
 }
@@ -59,7 +59,7 @@ impl Schedulers {
         self.evicting.contains_key(&store)
     }
 
-    /// When leaders are taken off stores next, if there are such stores.
+    /// When evict-leader runs next, if it has any store.
     pub(super) fn due(&self) -> Option<Millis> {
         (!self.evicting.is_empty()).then_some(self.due)
     }
@@ -87,7 +87,7 @@ impl Schedulers {
         }
     }
 
-    /// Folds what people have changed.
+    /// Feeds the changes that users have made into the run's fingerprint.
     pub(super) fn digest(&self, fold: &mut impl FnMut(u64)) {
         if self.without_balance_leader {
             fold(1);
@@ -101,11 +101,18 @@ impl Schedulers {
 }
 
 impl Pd {
-    /// The schedulers that run, by their names in PD; evict-leader's stores are not told. Those
-    /// for hot spots, slow stores and witnesses find nothing to do here.
+    /// The running schedulers, by their names in PD. Those for hot spots, slow stores and witnesses
+    /// are only listed: they do nothing here.
     pub fn schedulers(&self) -> impl Iterator<Item = &'static str> {
-        let balance = self.schedulers.balances_leaders().then_some("balance-leader-scheduler");
-        let others: &[&str] = match self.knobs.shown().default_schedulers {
+        let mut names = Vec::new();
+        if self.schedulers.balances_regions() {
+            names.push("balance-region-scheduler");
+        }
+        if self.schedulers.balances_leaders() {
+            names.push("balance-leader-scheduler");
+        }
+        names.push("balance-hot-region-scheduler");
+        let by_release: &[&str] = match self.knobs.shown().default_schedulers {
             DefaultSchedulers::Balance => &[],
             DefaultSchedulers::SplitBucket => &["split-bucket-scheduler"],
             DefaultSchedulers::Witness => {
@@ -116,25 +123,21 @@ impl Pd {
                 &["evict-slow-store-scheduler", "evict-stopping-store-scheduler"]
             }
         };
-        let evict = self.schedulers.due().map(|_| "evict-leader-scheduler");
-        let regions = self.schedulers.balances_regions().then_some("balance-region-scheduler");
-        regions
-            .into_iter()
-            .chain(balance)
-            .chain(["balance-hot-region-scheduler"])
-            .chain(others.iter().copied())
-            .chain(evict)
-            .filter(|name| self.is_loaded(name))
+        names.extend_from_slice(by_release);
+        if !self.schedulers.evicting.is_empty() {
+            names.push("evict-leader-scheduler");
+        }
+        names.into_iter().filter(|name| self.is_loaded(name))
     }
 
     /// A new leader loads its schedulers only when it has heard of most Regions (pd#4707).
     /// PD: `coordinator.go:Run`.
     fn is_loaded(&self, name: &str) -> bool {
         self.is_prepared()
-            || self.schedulers.is_evict_added && name == SchedulerKind::EvictLeader.name()
+            || (self.schedulers.is_evict_added && name == SchedulerKind::EvictLeader.name())
     }
 
-    /// The event of the command that first asked to take leaders off a store, of those that hold.
+    /// The event of the oldest evict-leader command that is still in force.
     pub fn evicting_since(&self) -> Option<EventId> {
         self.schedulers.evicting.values().min().copied()
     }
@@ -159,6 +162,7 @@ impl Pd {
         self.may_patrol() && self.check_runs(kind).is_ok() && !self.is_paused(now, kind)
     }
 
+    /// Checks that a scheduler has been added, and is loaded.
     pub(super) fn check_runs(&self, kind: SchedulerKind) -> Result<(), ConfigFault> {
         let runs = match kind {
             SchedulerKind::BalanceLeader => self.schedulers.balances_leaders(),
@@ -178,7 +182,7 @@ impl Pd {
         if (1..=10).contains(&batch) { Ok(()) } else { Err(ConfigFault::EvictBatch) }
     }
 
-    /// A second evict-leader for the same store is one more word for the first.
+    /// Checks `scheduler add`. Adding evict-leader twice for the same store is allowed.
     pub(super) fn check_add_scheduler(&self, scheduler: Scheduler) -> Result<(), Refusal> {
         match scheduler {
             Scheduler::BalanceLeader if self.schedulers.balances_leaders() => {
@@ -192,6 +196,7 @@ impl Pd {
         }
     }
 
+    /// Checks `scheduler remove`.
     pub(super) fn check_remove_scheduler(&self, scheduler: Scheduler) -> Result<(), Refusal> {
         let kind = match scheduler {
             Scheduler::BalanceLeader => SchedulerKind::BalanceLeader,
@@ -216,9 +221,10 @@ impl Pd {
 
     /// A repair may have waited for a store that can lead, so all Regions are checked again.
     pub(super) fn on_eviction_ended(&mut self, now: Millis, cause: EventId) {
-        self.regions.iter().for_each(|info| self.patrol.mark(now, info.id(), Some(cause)));
+        self.mark_all(now, Some(cause));
     }
 
+    /// Removes a scheduler, or one store from evict-leader, which ends with its last store.
     pub(super) fn remove_scheduler(&mut self, scheduler: Scheduler) {
         match scheduler {
             Scheduler::BalanceLeader => self.schedulers.remove(SchedulerKind::BalanceLeader),
@@ -232,7 +238,7 @@ impl Pd {
         }
     }
 
-    /// Takes leaders off the stores that are to lead nothing, if that is due.
+    /// Runs evict-leader if it is due, and sets the time of its next run.
     pub(super) fn evict_leaders(
         &mut self,
         now: Millis,
@@ -248,21 +254,17 @@ impl Pd {
         self.schedulers.due = now.after(self.schedulers.interval);
     }
 
+    /// Starts a batch of leader transfers off each evicted store. Returns whether it started any.
     fn evict_round(&mut self, now: Millis, events: &mut EventLog, out: &mut Vec<Schedule>) -> bool {
         let mut moved = false;
         for _ in 0..self.evict_batch() {
-            for (from, asked) in self.schedulers.evicting.clone() {
+            for (from, cause) in self.schedulers.evicting.clone() {
                 if !self.is_below(OperatorKind::Leader, self.config.leader_schedule_limit) {
                     return moved;
                 }
                 let Some((region, to)) = self.evictable(now, from) else { continue };
-                let plan = Plan {
-                    name: OperatorName::EvictLeader,
-                    brief: format!("transfer leader: store {from} to {to}"),
-                    steps: vec![OpStep::TransferLeader { from, to }],
-                    change: None,
-                };
-                self.start(now, region, plan, vec![asked], events);
+                let plan = Plan::for_leader_transfer(OperatorName::EvictLeader, from, to);
+                self.start(now, region, plan, vec![cause], events);
                 out.extend(self.push(now, region, events));
                 moved = true;
             }
@@ -270,7 +272,7 @@ impl Pd {
         moved
     }
 
-    /// The first region that the store leads and another can.
+    /// The first region without an operator whose leader can leave `from`, and its new store.
     fn evictable(&self, now: Millis, from: StoreId) -> Option<(RegionId, StoreId)> {
         let led = self.regions.leaders_on(from).iter();
         let idle = led.filter(|region| self.operators.get(**region).is_none());
@@ -278,7 +280,7 @@ impl Pd {
         infos.find_map(|info| Some((info.id(), self.transfer_target(now, info, from)?)))
     }
 
-    /// The store that leads least of those with a healthy voter.
+    /// The store with the fewest leaders among those that can take over the region from `from`.
     fn transfer_target(&self, now: Millis, info: &RegionInfo, from: StoreId) -> Option<StoreId> {
         if info.region.in_joint_state() {
             return None;

@@ -1,4 +1,5 @@
-//! PD acting on regions: the patrol that finds what is to be done, and the operators that do it.
+//! Runs the patrol, which checks the queued regions against their rules, and starts, dispatches and
+//! ends the operators that repair them. A blockage is a reason why PD cannot repair a region.
 
 use super::Pd;
 use super::builder::steps_of;
@@ -16,8 +17,12 @@ use crate::proto::command::Load;
 use crate::proto::event::{BlockedReason, EventKind, EventLog, OperatorEnd, OperatorName, Subject};
 use crate::proto::message::Schedule;
 
+/// The most MiB that a peer on a down store counts for in the store limit.
+/// PD: `storelimit.SmallRegionThreshold`.
+const DOWN_PEER_MIB: u64 = 20;
+
 impl Pd {
-    /// What decisions about regions are made from.
+    /// The view of the cluster that the rule checker and the operator builder work on.
     pub(super) fn cluster_info(&self, now: Millis) -> ClusterInfo<'_> {
         ClusterInfo {
             now,
@@ -31,14 +36,14 @@ impl Pd {
         }
     }
 
-    /// Whether the placement rules let the peer on store `new`, or a new one there, do what the one
-    /// on `old` does. PD: `NewPlacementSafeguard`, `NewPlacementLeaderSafeguard`.
+    /// Whether the placement rules let a peer on store `new` take over from the one on `old`.
+    /// PD: `NewPlacementSafeguard`, `NewPlacementLeaderSafeguard`.
     pub(super) fn may_replace(&self, info: &RegionInfo, old: StoreId, new: StoreId) -> bool {
         let new = self.stores.get(&new);
         self.fit(info).zip(new).is_some_and(|(fit, new)| fit.can_replace(old, &new.meta))
     }
 
-    /// Whether another operator that makes up replicas may run.
+    /// Whether `replica-schedule-limit` allows another repair operator.
     pub(super) fn may_schedule(&self) -> bool {
         (self.operators.replica_count() as u64) < self.config.replica_schedule_limit
     }
@@ -48,12 +53,14 @@ impl Pd {
         (self.operators.iter().filter(|operator| operator.kind == kind).count() as u64) < limit
     }
 
-    /// Has every Region checked again.
+    /// Queues every Region for a check.
     pub(super) fn mark_all(&mut self, now: Millis, cause: Option<EventId>) {
-        self.regions.iter().for_each(|info| self.patrol.mark(now, info.id(), cause));
+        for info in self.regions.iter() {
+            self.patrol.mark(now, info.id(), cause);
+        }
     }
 
-    /// Checks the regions that are due. Nothing while unsafe recovery runs.
+    /// Checks the next batch of queued regions, if a patrol is due and scheduling is not halted.
     pub(super) fn patrol_regions(
         &mut self,
         now: Millis,
@@ -70,8 +77,8 @@ impl Pd {
         }
     }
 
-    /// PD sends a step again if the region does not show it done after a while, since the leader
-    /// may have changed or the message may be lost. PD: `operator_controller.go:PushOperators`.
+    /// Sends the current step of each due operator again, since the leader may have changed or the
+    /// message may be lost. PD: `operator_controller.go:PushOperators`.
     pub(super) fn push_operators(
         &mut self,
         now: Millis,
@@ -83,8 +90,8 @@ impl Pd {
         }
     }
 
-    /// Looks after the operator on a region: ends it, or gives the step that is to be sent to the
-    /// leader. PD: `operator_controller.go:Dispatch`.
+    /// Advances the region's operator: ends it, or returns the step to send to the leader.
+    /// PD: `operator_controller.go:Dispatch`.
     pub(super) fn dispatch(
         &mut self,
         now: Millis,
@@ -116,7 +123,7 @@ impl Pd {
         self.dispatch(now, region, Occasion::Push, None, events)
     }
 
-    /// Takes the operator off a region. The region is checked again.
+    /// Ends the region's operator, if it has one, and queues the region for another check.
     pub(super) fn end_operator(
         &mut self,
         now: Millis,
@@ -137,17 +144,19 @@ impl Pd {
             self.balance_region.note(now, &operator);
         }
         self.operators.remember(now, status, operator);
+
+        // Neither operator of a merge can succeed without the other.
         // PD: `removeRelatedMergeOperator`.
-        // The operators of a merge's source and target are one: without the other neither can
-        // succeed.
-        if let Some(other) = merges_with.filter(|_| status != OperatorEnd::Success)
+        if status != OperatorEnd::Success
+            && let Some(other) = merges_with
             && self.operators.get(other).and_then(Operator::merges_with) == Some(region)
         {
             self.end_operator(now, other, OperatorEnd::Canceled, Some(ended), events);
         }
     }
 
-    /// Checks one region against its rules and acts on what is found.
+    /// Checks one region against its rules, and starts the operator that it needs. Returns the
+    /// step to send.
     /// PD: `checker_controller.go:CheckRegion`.
     fn check_region(
         &mut self,
@@ -163,14 +172,16 @@ impl Pd {
             self.emit_blockages(now, region, Vec::new(), events);
             return None;
         };
-        // `replica-schedule-limit` operators run. A joint state is left all the same, as it blocks
-        // every other change.
+
+        // `replica-schedule-limit` does not hold back leaving a joint state, as that blocks every
+        // other change.
         let is_limited = !self.may_schedule() && !info.region.in_joint_state();
         // Under a limit of 0 the Region's turn never comes, and splits and merges must go on.
         if is_limited && 0 < self.config.replica_schedule_limit {
             self.patrol.park(region);
             return None;
         }
+
         match check(&self.cluster_info(now), info) {
             CheckResult::Leave => {
                 self.emit_blockages(now, region, Vec::new(), events);
@@ -178,15 +189,15 @@ impl Pd {
                 return self.merge_if_small(now, region, events);
             }
             CheckResult::Split(keys) => return self.split_at_rules(now, region, keys, events),
-            CheckResult::Deferred(at) => self.patrol.wait(region, at),
-            CheckResult::Blocked(list) => self.emit_blockages(now, region, list, events),
+            CheckResult::Deferred(until) => self.patrol.wait(region, until),
+            CheckResult::Blocked(blockages) => self.emit_blockages(now, region, blockages, events),
             CheckResult::Repair(_) if is_limited => self.patrol.park(region),
             CheckResult::Repair(repair) => return self.repair(now, region, repair, events),
         }
         None
     }
 
-    /// Makes an operator of a repair, unless the limit of a store is used up for now.
+    /// Starts the operator for a repair, or postpones it while a store limit is used up.
     /// PD: `ExceedStoreLimit`.
     fn repair(
         &mut self,
@@ -201,27 +212,28 @@ impl Pd {
             self.patrol.wait(region, room_at);
             return None;
         }
+
         let causes = self.reasons(info, &repair, events);
         let steps = self.steps_for(now, region, repair.change)?;
         self.emit_blockages(now, region, Vec::new(), events);
-        let (name, change) = (repair.name, Some(repair.change));
-        let plan = Plan { name, brief: brief(repair.change), steps, change };
+        let plan = Plan::for_change(repair.name, repair.change, steps);
         self.start(now, region, plan, causes, events);
-        self.dispatch(now, region, Occasion::Push, None, events)
+        self.push(now, region, events)
     }
 
-    /// When the stores have room for the change.
+    /// The earliest time at which the store limits allow the change.
     pub(super) fn room_at(&self, now: Millis, info: &RegionInfo, change: Change) -> Millis {
         let loads = self.loads(now, info, change);
-        let at = loads.map(|(store, load, size)| {
+        let times = loads.map(|(store, load, size)| {
             let engine = self.stores[&store].meta.engine;
             self.limits.available_at(now, store, engine, load, size)
         });
-        at.max().unwrap_or(now)
+        times.max().unwrap_or(now)
     }
 
-    /// What the change does to stores with a record. A peer on a store that has been down for long
-    /// counts as small. PD: `step.go:RemovePeer.Influence`.
+    /// The store limits that a change is charged to, each with a size in MiB. A peer on a down
+    /// store counts as small, and one on an unknown store not at all.
+    /// PD: `step.go:RemovePeer.Influence`.
     fn loads(
         &self,
         now: Millis,
@@ -232,24 +244,24 @@ impl Pd {
         let added = change.adds_on().map(|store| (store, Load::Add, size));
         let removed = change.removes().and_then(|peer| {
             let record = self.stores.get(&peer.store)?;
-            let size = if record.is_down(now) { size.min(20) } else { size };
+            let size = if record.is_down(now) { size.min(DOWN_PEER_MIB) } else { size };
             Some((peer.store, Load::Remove, size))
         });
         added.into_iter().chain(removed)
     }
 
-    /// The steps for a change; `None` if it cannot be done.
+    /// The steps for a change; `None` if it cannot be done. Allocates the id of a new peer.
     pub(super) fn steps_for(
         &mut self,
         now: Millis,
         region: RegionId,
         change: Change,
     ) -> Option<Vec<OpStep>> {
-        let new = PeerId(change.adds_on().map_or(0, |_| self.ids.allocate()));
-        steps_of(&self.cluster_info(now), self.regions.get(region)?, change, new)
+        let new_peer = PeerId(if change.adds_on().is_some() { self.ids.allocate() } else { 0 });
+        steps_of(&self.cluster_info(now), self.regions.get(region)?, change, new_peer)
     }
 
-    /// Starts an operator: it is there, its stores are charged, and it is due to be pushed.
+    /// Creates an operator from a plan, charges the store limits, and makes it due for a push.
     pub(super) fn start(
         &mut self,
         now: Millis,
@@ -267,6 +279,7 @@ impl Pd {
                 self.limits.take(now, store, self.stores[&store].meta.engine, load, size);
             }
         }
+
         let mut operator = Operator::new(info, plan.name, plan.brief, plan.steps, now, created);
         // Old releases stop halfway when they charge a store without a record (pd#5279).
         if let Some(Change::Remove(Peer { store, .. })) = plan.change
@@ -300,14 +313,15 @@ impl Pd {
         order::nearest_first(reasons)
     }
 
-    /// What made PD check the region: what changed last, else what made it as it is.
+    /// The event that made PD check the region: the last change that queued it, or else its last
+    /// change of members or leader.
     pub(super) fn occasion(&self, region: RegionId, events: &EventLog) -> Option<EventId> {
-        let before = [Subject::Members(region), Subject::Leader(region)];
-        let before = before.into_iter().filter_map(|subject| events.latest(subject)).max();
-        self.patrol.why(region).or(before)
+        let subjects = [Subject::Members(region), Subject::Leader(region)];
+        let last_change = subjects.into_iter().filter_map(|subject| events.latest(subject)).max();
+        self.patrol.why(region).or(last_change)
     }
 
-    /// Emits what keeps the region from being repaired, where that has changed.
+    /// Records the region's blockages. Emits the new ones, or that the last one has gone.
     fn emit_blockages(
         &mut self,
         now: Millis,
@@ -315,8 +329,8 @@ impl Pd {
         mut blockages: Vec<Blockage>,
         events: &mut EventLog,
     ) {
-        // What is wrong with fitted members is the reason why orphans are kept.
-        blockages.order_by_key(|b| b.why == BlockedReason::OrphanKeptWhileUnhealthy);
+        // Kept orphans come last, so that their events can name the other blockages as causes.
+        blockages.order_by_key(|blockage| blockage.why == BlockedReason::OrphanKeptWhileUnhealthy);
         let before = self.patrol.set_blockages(region, blockages.clone());
         if blockages.is_empty() {
             if !before.is_empty() {
@@ -325,10 +339,11 @@ impl Pd {
             }
             return;
         }
+
         let mut reported: Vec<EventId> = Vec::new();
         for blockage in blockages {
             let Blockage { peer, why, rule_set_by } = blockage;
-            if before.iter().any(|known| known.peer.id == peer.id && known.why == why) {
+            if before.iter().any(|old| old.peer.id == peer.id && old.why == why) {
                 continue;
             }
             let mut causes = history_of(events, region, peer);
@@ -340,8 +355,11 @@ impl Pd {
             reported.push(events.emit(now, kind, order::nearest_first(causes)));
             self.patrol.report(region, blockage);
         }
-        // The latest event on a region's repair names what blocks it now.
-        if let Some(blockage) = self.patrol.outdated(region).filter(|_| reported.is_empty()) {
+
+        // The region's latest repair event has to name a blockage that still holds.
+        if reported.is_empty()
+            && let Some(blockage) = self.patrol.outdated(region)
+        {
             let Blockage { peer, why, .. } = blockage;
             let causes = history_of(events, region, peer);
             let kind = EventKind::RepairBlocked { region, peer, why };
@@ -351,7 +369,7 @@ impl Pd {
     }
 }
 
-/// An operator to be.
+/// The contents of an operator that is about to be created.
 pub(super) struct Plan {
     pub(super) name: OperatorName,
     pub(super) brief: String,
@@ -360,7 +378,22 @@ pub(super) struct Plan {
     pub(super) change: Option<Change>,
 }
 
-/// What has happened to a member, its store and its region's membership.
+impl Plan {
+    pub(super) fn for_change(name: OperatorName, change: Change, steps: Vec<OpStep>) -> Plan {
+        Plan { name, brief: brief(change), steps, change: Some(change) }
+    }
+
+    pub(super) fn for_leader_transfer(name: OperatorName, from: StoreId, to: StoreId) -> Plan {
+        Plan {
+            name,
+            brief: format!("transfer leader: store {from} to {to}"),
+            steps: vec![OpStep::TransferLeader { from, to }],
+            change: None,
+        }
+    }
+}
+
+/// The latest events about a member, its store and its region's membership.
 pub(super) fn history_of(events: &EventLog, region: RegionId, peer: Peer) -> Vec<EventId> {
     let subjects = [
         Subject::Peer(region, peer.id),
@@ -372,7 +405,7 @@ pub(super) fn history_of(events: &EventLog, region: RegionId, peer: Peer) -> Vec
 }
 
 /// PD's short description of a change. PD: `builder.go:brief`.
-pub(super) fn brief(change: Change) -> String {
+fn brief(change: Change) -> String {
     match change {
         Change::Add { store, .. } => format!("add peer: store [{store}]"),
         Change::Remove(peer) => format!("rm peer: store [{}]", peer.store),

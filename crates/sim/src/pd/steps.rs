@@ -1,5 +1,5 @@
-//! The steps of an operator, as values: what each asks of a leader, how PD tells that it is done,
-//! and what PD calls it. PD: `pkg/schedule/operator/step.go`.
+//! The steps of an operator: the command that each sends to a leader, how PD tells that it is done,
+//! and its text. PD: `pkg/schedule/operator/step.go`.
 
 use std::fmt;
 use std::sync::Arc;
@@ -108,7 +108,9 @@ impl OpStep {
             }
             OpStep::PromoteLearner(peer) => role_of(info, *peer) == Some(PeerRole::Voter),
             OpStep::RemovePeer(peer) => info.region.peer_on(peer.store).is_none(),
-            OpStep::TransferLeader { to, .. } => info.leader.is_some_and(|l| l.store == *to),
+            OpStep::TransferLeader { to, .. } => {
+                info.leader.is_some_and(|leader| leader.store == *to)
+            }
             OpStep::EnterJoint { promote, demote } => {
                 all_in(info, promote, VOTES) && all_in(info, demote, VOTES_NO_MORE)
             }
@@ -128,21 +130,23 @@ impl OpStep {
         }
     }
 
-    /// By how much conf_ver has grown because of this step.
+    /// By how much the region's conf_ver has grown because of this step. PD: `ConfVerChanged`.
     pub fn conf_ver_changed(&self, info: &RegionInfo) -> u64 {
-        let done = |is_done: bool, by: usize| if is_done { by as u64 } else { 0 };
+        let count_if = |is_done: bool, changes: usize| if is_done { changes as u64 } else { 0 };
         match self {
-            OpStep::AddLearner(peer) => done(role_of(info, *peer).is_some(), 1),
-            OpStep::PromoteLearner(peer) => done(role_of(info, *peer) == Some(PeerRole::Voter), 1),
-            OpStep::RemovePeer(peer) => done(role_of(info, *peer).is_none(), 1),
+            OpStep::AddLearner(peer) => count_if(role_of(info, *peer).is_some(), 1),
+            OpStep::PromoteLearner(peer) => {
+                count_if(role_of(info, *peer) == Some(PeerRole::Voter), 1)
+            }
+            OpStep::RemovePeer(peer) => count_if(role_of(info, *peer).is_none(), 1),
             OpStep::TransferLeader { .. }
             | OpStep::SplitRegion { .. }
             | OpStep::MergeRegion { .. } => 0,
-            OpStep::EnterJoint { promote, demote } => done(
+            OpStep::EnterJoint { promote, demote } => count_if(
                 all_in(info, promote, VOTES) && gone_or_in(info, demote, VOTES_NO_MORE),
                 promote.len() + demote.len(),
             ),
-            OpStep::LeaveJoint { promote, demote } => done(
+            OpStep::LeaveJoint { promote, demote } => count_if(
                 all_in(info, promote, &[PeerRole::Voter])
                     && gone_or_in(info, demote, &[PeerRole::Learner]),
                 promote.len() + demote.len(),
@@ -157,48 +161,51 @@ impl OpStep {
             |store: &StoreId| stores.get(store).is_some_and(|store| !store.is_down(now));
         match self {
             OpStep::AddLearner(peer) => {
-                let there = info.region.peer_on(peer.store);
+                let existing = info.region.peer_on(peer.store);
                 // Another peer of the region on that store is in the way.
                 is_reachable(&peer.store)
-                    && there.is_none_or(|p| p.id == peer.id && p.role == PeerRole::Learner)
+                    && existing.is_none_or(|existing| {
+                        existing.id == peer.id && existing.role == PeerRole::Learner
+                    })
             }
             OpStep::PromoteLearner(peer) => role_of(info, *peer).is_some(),
             // A leader is not removed: it first hands over its leadership.
-            OpStep::RemovePeer(peer) => info.leader.is_none_or(|l| l.store != peer.store),
+            OpStep::RemovePeer(peer) => info.leader.is_none_or(|leader| leader.store != peer.store),
             OpStep::TransferLeader { to, .. } => {
-                let there = info.region.peer_on(*to);
-                is_reachable(to) && there.is_some_and(|peer| peer.role != PeerRole::Learner)
+                let existing = info.region.peer_on(*to);
+                is_reachable(to) && existing.is_some_and(|peer| peer.role != PeerRole::Learner)
             }
             OpStep::EnterJoint { promote, demote } => {
-                let sides = joint_sides(info, promote, demote);
+                let Some(entered) = joint_sides(info, promote, demote) else { return false };
                 // Either none of them has changed yet, or all: a joint state is entered as a whole.
-                sides.is_some_and(|joint| joint == 0 || joint == promote.len() + demote.len())
-                    && joint_members(info) == sides.unwrap_or(0)
+                let is_whole = entered == 0 || entered == promote.len() + demote.len();
+                is_whole && joint_members(info) == entered
             }
             OpStep::LeaveJoint { promote, demote } => {
-                let sides = joint_sides(info, promote, demote);
+                // No other peer may be in a joint role, and the leader must not be demoted.
+                let entered = joint_sides(info, promote, demote);
                 let leads = |peer: &Peer| info.is_leader(peer.id);
-                joint_members(info) == sides.unwrap_or(usize::MAX) && !demote.iter().any(leads)
+                entered == Some(joint_members(info)) && !demote.iter().any(leads)
             }
             OpStep::SplitRegion { .. } | OpStep::MergeRegion { .. } => true,
         }
     }
 
-    /// What to send the leader; `None` where only waiting helps. PD: `step.go:GetCmd`.
+    /// The command to send to the leader; `None` if PD can only wait. PD: `step.go:GetCmd`.
     pub fn command(&self, info: &RegionInfo) -> Option<ScheduleStep> {
         match self {
-            OpStep::AddLearner(peer) => info
-                .region
-                .peer_on(peer.store)
-                .is_none()
-                .then_some(ScheduleStep::ChangePeer(PeerChange::AddLearner(*peer))),
+            // The learner exists already, and is waiting for its snapshot.
+            OpStep::AddLearner(peer) if info.region.peer_on(peer.store).is_some() => None,
+            OpStep::AddLearner(peer) => {
+                Some(ScheduleStep::ChangePeer(PeerChange::AddLearner(*peer)))
+            }
             OpStep::PromoteLearner(peer) => {
                 Some(ScheduleStep::ChangePeer(PeerChange::AddVoter(*peer)))
             }
             OpStep::RemovePeer(peer) => info
                 .region
                 .peer_on(peer.store)
-                .map(|there| ScheduleStep::ChangePeer(PeerChange::Remove(there))),
+                .map(|member| ScheduleStep::ChangePeer(PeerChange::Remove(member))),
             OpStep::TransferLeader { to, .. } => {
                 info.region.peer_on(*to).map(ScheduleStep::TransferLeader)
             }
@@ -215,16 +222,16 @@ impl OpStep {
         }
     }
 
-    /// How many milliseconds the step may take for a region of this size. PD: steps that move data
-    /// get 6 s a MiB and at least 10 min, others 0.6 s a MiB and at least 1 min; a joint change
-    /// that for each of its members, and once more.
+    /// How many milliseconds the step may take for a region of this size. In PD a step that moves
+    /// data gets 6 s a MiB and at least 10 min, and others 0.6 s a MiB and at least 1 min. A joint
+    /// change gets the latter for each of its members, and once more.
     pub fn timeout_ms(&self, size_mib: u64) -> u64 {
         let fast = MINUTE.max(600 * size_mib);
         match self {
             OpStep::EnterJoint { promote, demote } | OpStep::LeaveJoint { promote, demote } => {
                 fast * (promote.len() + demote.len() + 1) as u64
             }
-            OpStep::MergeRegion { .. } => 10 * MINUTE.max(600 * size_mib),
+            OpStep::MergeRegion { .. } => 10 * fast,
             OpStep::AddLearner(_) => (10 * MINUTE).max(6 * SECOND * size_mib),
             OpStep::PromoteLearner(_)
             | OpStep::RemovePeer(_)
@@ -285,13 +292,14 @@ const VOTES_NO_MORE: &[PeerRole] = &[PeerRole::Learner, PeerRole::DemotingVoter]
 
 /// The role of this very peer, if it is a member.
 fn role_of(info: &RegionInfo, peer: Peer) -> Option<PeerRole> {
-    info.region.peer_on(peer.store).filter(|there| there.id == peer.id).map(|there| there.role)
+    info.region.peer_on(peer.store).filter(|member| member.id == peer.id).map(|member| member.role)
 }
 
 fn all_in(info: &RegionInfo, peers: &[Peer], roles: &[PeerRole]) -> bool {
     peers.iter().all(|peer| role_of(info, *peer).is_some_and(|role| roles.contains(&role)))
 }
 
+/// Whether each of the peers has one of the roles, or its store has no member any more.
 fn gone_or_in(info: &RegionInfo, peers: &[Peer], roles: &[PeerRole]) -> bool {
     peers.iter().all(|peer| {
         info.region.peer_on(peer.store).is_none()

@@ -1,21 +1,22 @@
-//! How PD's view of its stores changes by itself: silence, draining, burial, erasure.
+//! PD's periodic check of its stores: it announces changes of status, makes drained stores
+//! Tombstones, and erases old Tombstones.
 //! PD: `server/cluster/cluster.go:checkStores`.
 
 use super::Pd;
-use crate::base::ids::{EventId, HOUR, Millis, RegionId, StoreId};
+use crate::base::ids::{EventId, HOUR, Millis, StoreId};
 use crate::base::order;
 use crate::base::release::{EmptyStore, OldTombstones};
 use crate::base::store::StoreState;
 use crate::proto::event::{EventKind, EventLog, Subject};
 
-/// How often PD looks at all stores. PD: `storeCheckInterval`.
+/// How often PD checks all stores. PD: `storeCheckInterval`.
 pub(super) const STORE_CHECK_MS: u64 = 10_000;
 /// After this much silence the record of a Tombstone goes. PD: `gcTombstoneInterval`.
 const TOMBSTONE_GC_MS: u64 = 30 * 24 * HOUR;
 
 impl Pd {
-    /// Looks at all stores: emits changed states, buries Offline ones that are empty, and erases
-    /// Tombstones that have been silent for 30 days.
+    /// Checks all stores: emits changes of status, makes empty Offline stores Tombstones, and
+    /// erases Tombstones that have been silent for 30 days.
     pub(super) fn check_stores(&mut self, now: Millis, events: &mut EventLog) {
         let ids: Vec<StoreId> = self.stores.keys().copied().collect();
         for store in ids {
@@ -48,7 +49,7 @@ impl Pd {
             })
     }
 
-    /// A drained store is done with.
+    /// Makes a drained Offline store a Tombstone.
     fn make_tombstone(&mut self, now: Millis, store: StoreId, events: &mut EventLog) {
         let record = self.stores.get_mut(&store).expect("the caller holds its id");
         assert!(record.state == StoreState::Offline, "store {store} is not being drained");
@@ -56,7 +57,7 @@ impl Pd {
         self.notice_status(now, store, None, events);
     }
 
-    /// Erases a record. PD does not know the id any more.
+    /// Erases a Tombstone's record, after which PD does not know the store's id any more.
     pub(super) fn erase(
         &mut self,
         now: Millis,
@@ -77,8 +78,8 @@ impl Pd {
         self.mark_store(now, store, event);
     }
 
-    /// Emits an event if the state PD shows for a store has changed. Without a cause given, what
-    /// happened to the store before is the cause.
+    /// Emits an event if the status that PD shows for a store has changed. Without a `cause`, the
+    /// latest events about the store's record and process are its causes.
     pub(super) fn notice_status(
         &mut self,
         now: Millis,
@@ -88,35 +89,36 @@ impl Pd {
     ) {
         let record = self.stores.get_mut(&store).expect("its name is asked for");
         let to = record.status(now);
-        let Some(from) = self.shown.insert(store, to).filter(|from| *from != to) else {
+        let Some(from) = self.shown.insert(store, to) else { return };
+        if from == to {
             return;
-        };
-        let before = [Subject::Record(store), Subject::Process(store)];
+        }
+
         let causes = match cause {
             Some(cause) => vec![cause],
-            None => order::nearest_first(before.iter().filter_map(|s| events.latest(*s)).collect()),
+            None => {
+                let subjects = [Subject::Record(store), Subject::Process(store)];
+                let latest = subjects.iter().filter_map(|subject| events.latest(*subject));
+                order::nearest_first(latest.collect())
+            }
         };
         let event = events.emit(now, EventKind::StoreStatusChanged { store, from, to }, causes);
         record.last_event = Some(event);
         self.mark_store(now, store, event);
     }
 
-    /// Regions on the store and all that are blocked are to be checked again; and every region if
-    /// places matter, since the store may be a better one.
+    /// Queues the regions that a change of a store concerns: those on it, and the blocked ones.
+    /// With location labels it concerns all, since the store may now be a better location.
     pub(super) fn mark_store(&mut self, now: Millis, store: StoreId, cause: EventId) {
         self.patrol.mark_blocked(now, cause);
-        let is_place = self.rules.has_location_labels();
-        if self.regions.count_on(store) == 0 && !is_place {
+        let concerns_all = self.rules.has_location_labels();
+        if self.regions.count_on(store) == 0 && !concerns_all {
             return;
         }
-        let on_store: Vec<RegionId> = self
-            .regions
-            .iter()
-            .filter(|info| is_place || info.region.peer_on(store).is_some())
-            .map(super::region_tree::RegionInfo::id)
-            .collect();
-        for region in on_store {
-            self.patrol.mark(now, region, Some(cause));
+        for info in self.regions.iter() {
+            if concerns_all || info.region.peer_on(store).is_some() {
+                self.patrol.mark(now, info.id(), Some(cause));
+            }
         }
     }
 }

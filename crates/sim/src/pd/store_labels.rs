@@ -12,6 +12,7 @@ use crate::proto::setting::LabelChange;
 type Labels = SortedMap<String, String>;
 
 impl Pd {
+    /// The labels that a store would have after `pd-ctl store label`, or why PD refuses the change.
     pub(super) fn labels_after(
         &self,
         store: StoreId,
@@ -35,6 +36,7 @@ impl Pd {
                 labels.remove(key).ok_or_else(|| ConfigFault::NoSuchLabel(key.clone()))?;
             }
         }
+
         // `StoreMeta` keeps the engine apart from the other labels.
         if labels.remove("engine").unwrap_or_default() != meta.label("engine") {
             return Err(ConfigFault::NotSimulated(Unsupported::EngineLabel));
@@ -58,22 +60,26 @@ impl Pd {
         if store.engine == Engine::TiFlash && self.knobs.is(EngineLabel::Checked) {
             keys.push("engine");
         }
-        match keys.into_iter().find(|key| !wanted.iter().any(|wanted| wanted == key)) {
+        match keys.into_iter().find(|key| !wanted.iter().any(|label| label == key)) {
             Some(key) => Err(ConfigFault::ForeignLabel(key.to_owned())),
             None => Ok(()),
         }
     }
 
-    /// The labels of a known store that registers again, with those of its configuration.
+    /// The labels of a known store that registers again. Those of its configuration replace the
+    /// recorded ones or are merged into them, depending on the release.
     pub(super) fn labels_after_restart(&self, meta: &StoreMeta) -> Labels {
         let mut labels = self.stores[&meta.id].meta.labels.clone();
         if labels == meta.labels || self.knobs.is(RestartLabels::Replaced) {
             return meta.labels.clone();
         }
-        meta.labels.iter().for_each(|(key, value)| merge(&mut labels, key, value));
+        for (key, value) in &meta.labels {
+            merge(&mut labels, key, value);
+        }
         labels
     }
 
+    /// Writes a store's labels. A change may affect any placement, so all Regions are rechecked.
     pub(super) fn set_labels(
         &mut self,
         now: Millis,
@@ -89,23 +95,29 @@ impl Pd {
     }
 }
 
-/// Keys are compared without case, and an empty value deletes the label. PD: `MergeLabels`.
+/// Sets one label. Keys are compared without case, and an empty value deletes the label.
+/// PD: `MergeLabels`.
 fn merge(labels: &mut Labels, key: &str, value: &str) {
-    let known = labels.keys().find(|known| known.eq_ignore_ascii_case(key));
-    let key = known.map_or(key, String::as_str).to_owned();
-    match value.is_empty() {
-        true => labels.remove(&key),
-        false => labels.insert(key, value.to_owned()),
-    };
+    let existing = labels.keys().find(|existing| existing.eq_ignore_ascii_case(key));
+    let key = existing.map_or(key, String::as_str).to_owned();
+    if value.is_empty() {
+        labels.remove(&key);
+    } else {
+        labels.insert(key, value.to_owned());
+    }
 }
 
-/// PD: `ValidateLabels`.
+/// Checks the characters of a label's key and value. PD: `ValidateLabels`.
 fn check_label(key: &str, value: &str) -> Result<(), ConfigFault> {
-    let is_edge = |c: char| c.is_ascii_alphanumeric();
-    let is_plain = |text: &str| text.chars().all(|c| is_edge(c) || "-_./".contains(c));
+    let is_alphanumeric = |c: char| c.is_ascii_alphanumeric();
+    let has_valid_chars =
+        |text: &str| text.chars().all(|c| is_alphanumeric(c) || "-_./".contains(c));
     let name = key.strip_prefix('$').unwrap_or(key);
-    if !(is_plain(name) && name.starts_with(is_edge) && name.ends_with(is_edge)) {
+    if !(has_valid_chars(name)
+        && name.starts_with(is_alphanumeric)
+        && name.ends_with(is_alphanumeric))
+    {
         return Err(ConfigFault::LabelKey(key.to_owned()));
     }
-    if is_plain(value) { Ok(()) } else { Err(ConfigFault::LabelValue(value.to_owned())) }
+    if has_valid_chars(value) { Ok(()) } else { Err(ConfigFault::LabelValue(value.to_owned())) }
 }

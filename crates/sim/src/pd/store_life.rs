@@ -1,5 +1,5 @@
-//! How stores come and go by people's hands: registration, `store delete`, `store cancel-delete`,
-//! removal for good, and the erasure of Tombstones.
+//! The life cycle of a store's record: registration, `store delete`, `store cancel-delete`, forced
+//! deletion, and `store remove-tombstone`.
 //! PD: `server/cluster/cluster.go:{PutMetaStore, RemoveStore, UpStore, RemoveTombStoneRecords}`.
 
 use super::Pd;
@@ -33,14 +33,15 @@ impl Pd {
         if record.is_some_and(|record| record.state == StoreState::Tombstone) {
             return Err(Refusal::StoreBuried(meta.id));
         }
+
         // An address is free again when its store is removed or destroyed.
-        let holds_it = |other: &&StoreRecord| {
+        let has_address = |other: &&StoreRecord| {
             other.meta.id != meta.id
                 && other.meta.address == meta.address
                 && other.state != StoreState::Tombstone
                 && !other.physically_destroyed
         };
-        if let Some(other) = self.stores.values().find(holds_it) {
+        if let Some(other) = self.stores.values().find(has_address) {
             return Err(Refusal::Start(StartFault::DuplicatedAddress {
                 store: meta.id,
                 address: meta.address.clone(),
@@ -48,6 +49,7 @@ impl Pd {
                 is_offline: other.state == StoreState::Offline,
             }));
         }
+
         let mut written = meta.clone();
         if record.is_some() {
             written.labels = self.labels_after_restart(meta);
@@ -55,8 +57,8 @@ impl Pd {
         self.check_location_labels(&written).map_err(|fault| StartFault::Labels(fault).into())
     }
 
-    /// A store that starts registers itself, or says again who it is. A record that was erased is
-    /// made anew: PD cannot know that there was one. PD: `cluster.go:putStoreImpl`.
+    /// Registers a store that starts, or updates its record. An erased record is created anew: PD
+    /// cannot know that there was one. PD: `cluster.go:putStoreImpl`.
     ///
     /// # Errors
     /// See [`Pd::check_put_store`].
@@ -74,6 +76,7 @@ impl Pd {
             self.set_labels(now, meta.id, self.labels_after_restart(meta), cause);
             return Ok(());
         }
+
         let registered = events.emit(now, EventKind::StoreRegistered(meta.id), cause);
         self.ids.leave_out(meta.id.0);
         let record = StoreRecord {
@@ -106,16 +109,17 @@ impl Pd {
         StoreId(self.ids.peek())
     }
 
-    /// Refused if there are Tombstones and the region cache shows a region on every one of them.
-    /// PD erases those it can and names the others.
+    /// Checks `store remove-tombstone`. It is refused only if the region cache shows a region on
+    /// every Tombstone; otherwise PD erases those that it can, and names the others.
     pub(super) fn check_remove_tombstone(&self) -> Result<(), Refusal> {
         let (holding, free) = self.tombstones();
-        match free.is_empty() && !holding.is_empty() {
-            true => Err(Refusal::TombstonesHoldRegions(holding)),
-            false => Ok(()),
+        if free.is_empty() && !holding.is_empty() {
+            return Err(Refusal::TombstonesHoldRegions(holding));
         }
+        Ok(())
     }
 
+    /// `store remove-tombstone`: erases the Tombstones on which the region cache shows no region.
     pub(super) fn remove_tombstone(&mut self, now: Millis, cause: EventId, events: &mut EventLog) {
         let (holding, free) = self.tombstones();
         for store in holding {
@@ -128,8 +132,8 @@ impl Pd {
 
     /// All Tombstones: those on which the region cache shows a region, and the others.
     fn tombstones(&self) -> (Vec<StoreId>, Vec<StoreId>) {
-        let records = self.stores.values().filter(|s| s.state == StoreState::Tombstone);
-        records.map(|s| s.meta.id).partition(|store| 0 < self.regions.count_on(*store))
+        let records = self.stores.values().filter(|record| record.state == StoreState::Tombstone);
+        records.map(|record| record.meta.id).partition(|store| 0 < self.regions.count_on(*store))
     }
 
     /// Whether a store may be deleted. PD drains it, so enough others have to be left for its
@@ -153,7 +157,8 @@ impl Pd {
         }
     }
 
-    /// Whether fewer Up stores would be left than there shall be replicas, or none that may lead.
+    /// Why a store cannot be drained, if fewer Up stores than `max-replicas` would be left, or none
+    /// that may lead.
     /// Up is the record's state: a store that has died counts until it is deleted.
     /// PD: `cluster.go:checkReplicaBeforeOfflineStore`.
     fn check_replicas(&self, record: &StoreRecord) -> Option<StoreFault> {
@@ -167,15 +172,20 @@ impl Pd {
         if !counts(record.meta.engine) {
             return None;
         }
-        let stays = |s: &&StoreRecord| {
-            s.state == StoreState::Up && counts(s.meta.engine) && s.meta.id != record.meta.id
+
+        let stays = |other: &&StoreRecord| {
+            other.state == StoreState::Up
+                && counts(other.meta.engine)
+                && other.meta.id != record.meta.id
         };
-        let mut left = self.stores.values().filter(stays);
-        let (up, need) = (left.clone().count() as u64, self.max_replicas());
+        let mut remaining = self.stores.values().filter(stays);
+        let up = remaining.clone().count() as u64;
+        let need = self.max_replicas();
         if up < need {
             return Some(StoreFault::NotEnough { up, need });
         }
-        left.all(|s| self.schedulers.evicts(s.meta.id)).then_some(StoreFault::NoLeaderStore)
+        let are_all_evicted = remaining.all(|other| self.schedulers.evicts(other.meta.id));
+        are_all_evicted.then_some(StoreFault::NoLeaderStore)
     }
 
     /// Whether a deletion may be cancelled: not once the store is a Tombstone or physically
@@ -202,6 +212,7 @@ impl Pd {
         }
     }
 
+    /// `store delete`: sets the store Offline, and lifts its removal limit so that it drains fast.
     pub(super) fn delete_store(
         &mut self,
         now: Millis,
@@ -217,6 +228,7 @@ impl Pd {
         self.notice_status(now, store, Some(cause), events);
     }
 
+    /// `store cancel-delete`: sets the store Up again.
     pub(super) fn cancel_delete(
         &mut self,
         now: Millis,
@@ -229,7 +241,8 @@ impl Pd {
         self.notice_status(now, store, Some(cause), events);
     }
 
-    /// Changes a setting. PD looks at all regions again, and at all stores if it judges them by it.
+    /// Changes a setting, and rechecks all regions. `max-store-down-time` may also change the
+    /// status of stores.
     pub(super) fn set(
         &mut self,
         now: Millis,
@@ -248,8 +261,8 @@ impl Pd {
         self.mark_all(now, Some(cause));
     }
 
-    /// A new store that has taken its share serves: below a hundred regions at once, else with nine
-    /// tenths of what it would hold if its engine's peers were spread evenly, or after two days.
+    /// Moves a new store from Preparing to Serving once it has its share of peers, or after two
+    /// days.
     /// PD: `cluster.go:checkStores`, `getThreshold`.
     pub(super) fn check_preparing(&mut self, now: Millis, store: StoreId, events: &mut EventLog) {
         let record = &self.stores[&store];
@@ -264,19 +277,22 @@ impl Pd {
         events.emit(now, EventKind::StoreServing(store), cause);
     }
 
+    /// Whether a new store has nine tenths of the peers that it would hold if its engine's peers
+    /// were spread evenly. Below a hundred regions any number will do.
     fn has_its_share(&self, record: &StoreRecord) -> bool {
         if self.regions.iter().count() < INIT_CLUSTER_REGIONS {
             return true;
         }
         let engine = record.meta.engine;
-        let is_peer = |s: &&StoreRecord| s.meta.engine == engine && s.state == StoreState::Up;
-        let stores = self.stores.values().filter(is_peer).count() as u64;
-        let wanted = |info: &RegionInfo| -> u64 {
+        let shares_load =
+            |other: &&StoreRecord| other.meta.engine == engine && other.state == StoreState::Up;
+        let stores = self.stores.values().filter(shares_load).count() as u64;
+        let wanted_peers = |info: &RegionInfo| -> u64 {
             let rules = self.rules.for_region(&info.region).unwrap_or_default();
             rules.iter().filter(|rule| rule.engine() == engine).map(|rule| rule.count).sum()
         };
-        let all: u64 = self.regions.iter().map(wanted).sum();
-        all * 9 <= self.regions.count_on(record.meta.id) * stores * 10
+        let total_peers: u64 = self.regions.iter().map(wanted_peers).sum();
+        self.regions.count_on(record.meta.id) * stores * 10 >= total_peers * 9
     }
 }
 

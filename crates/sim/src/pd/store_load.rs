@@ -43,8 +43,8 @@ impl Score {
     }
 }
 
-/// Whether PD takes a disk with so many Regions for low on space. `ratio` is `low-space-ratio` in
-/// thousandths. PD: `IsLowSpace`.
+/// Whether PD considers a disk low on space. `ratio` is `low-space-ratio` in thousandths, and
+/// `regions` counts the store's Regions. PD: `IsLowSpace`.
 pub fn is_low_space(space: DiskSpace, ratio: u64, regions: impl FnOnce() -> u64) -> bool {
     let DiskSpace { capacity_mib, available_mib, .. } = space;
     available_mib.saturating_mul(ONE) < capacity_mib.saturating_mul(ONE.saturating_sub(ratio))
@@ -66,20 +66,23 @@ impl StoreRecord {
         Score::weighted(leaders as f64, self.weights.leader)
     }
 
-    /// The Region score with Regions of so many MiB. PD: `regionScoreV2`.
+    /// The Region score if the store held `region_mib`. It is the size, inflated as the free space
+    /// shrinks, and steeply below the spare space that PD wants to keep. PD: `regionScoreV2`.
     ///
     /// PD smooths the reported space over time. Here it is what the Regions and other files leave.
     pub(super) fn region_score(&self, region_mib: u64, config: &ScheduleConfig) -> Score {
         let gib = |mib: u64| mib as f64 / GIB as f64;
         let DiskSpace { capacity_mib, used_mib, available_mib } = self.space;
-        let (size, capacity) = (region_mib as f64, gib(capacity_mib));
+        let size = region_mib as f64;
+        let capacity = gib(capacity_mib);
         let available =
             gib((available_mib + used_mib).min(capacity_mib).saturating_sub(region_mib));
         let spare = capacity * (ONE - config.low_space_ratio) as f64 / ONE as f64;
         let spare = spare.max(STEEP_BELOW_GIB);
-        let score = if capacity <= available || capacity < 1.0 {
+
+        let score = if available >= capacity || capacity < 1.0 {
             size
-        } else if spare < available {
+        } else if available > spare {
             let room = available - spare + 1.0;
             size * (1.0 + SPACE_WEIGHT * ln(capacity / room) / (capacity - room))
         } else {
@@ -93,6 +96,7 @@ impl StoreRecord {
 /// The natural logarithm of a number from 1 on. `f64::ln` may differ between platforms, and a run
 /// must not.
 fn ln(x: f64) -> f64 {
+    // With x = 2^doublings * rest, ln(rest) = 2 * (z + z^3/3 + z^5/5 + ...).
     let doublings = (x as u64).max(1).ilog2();
     let rest = x / (1_u64 << doublings) as f64;
     let z = (rest - 1.0) / (rest + 1.0);
@@ -101,7 +105,8 @@ fn ln(x: f64) -> f64 {
 }
 
 impl Pd {
-    /// What PD shows of a store. In old releases that can be less than its Region cache has.
+    /// The counts that PD shows for a store. After a PD election, old releases show 0 until a
+    /// Region heartbeat names the store.
     pub fn store_counts(&self, store: StoreId) -> StoreCounts {
         if self.uncounted.contains(&store) {
             return StoreCounts::default();
@@ -134,12 +139,13 @@ impl Pd {
         f64::from_bits(record.region_score(self.regions.size_on(store), &self.config).0) as u64
     }
 
-    /// Notes the space in a store heartbeat. Repairs may have waited for more of it.
+    /// Records the space in a store heartbeat. When a store is no longer low on space, all Regions
+    /// are rechecked, since repairs may have waited for it.
     pub(super) fn note_space(&mut self, now: Millis, store: StoreId, space: DiskSpace) {
         let record = self.stores.get_mut(&store).expect("its heartbeat was accepted");
-        let was_short = record.space != space && record.is_low_space(|| FEW_REGIONS, &self.config);
+        let was_low = record.space != space && record.is_low_space(|| FEW_REGIONS, &self.config);
         record.space = space;
-        if was_short && !self.is_low_space(store) {
+        if was_low && !self.is_low_space(store) {
             self.mark_all(now, None);
         }
     }

@@ -1,5 +1,5 @@
-//! Where a new peer may go. PD: `checker/replica_strategy.go` and the filters of
-//! `pkg/schedule/filter`.
+//! Selects the store for a new peer. PD: `checker/replica_strategy.go` and the filters of
+//! `pkg/schedule/filter`. Distances between stores are measured by the rule's location labels.
 //!
 //! Left out: snapshot and pending-peer counts.
 
@@ -16,16 +16,16 @@ use crate::proto::command::Load;
 use crate::proto::placement::Rule;
 use crate::proto::setting::ScheduleConfig;
 
-/// The answer to the question where a peer may go.
+/// The result of selecting a store for a new peer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum StoreChoice {
     Store(StoreId),
-    /// On some store that has taken enough for now; not before this moment.
+    /// A store would do, but its store limit allows no peer before this time.
     Deferred(Millis),
     Nowhere,
 }
 
-/// What PD looks at when it decides about a region. PD: `CheckerCluster`.
+/// The state that PD consults when it decides about a region. PD: `CheckerCluster`.
 pub(super) struct ClusterInfo<'a> {
     pub(super) now: Millis,
     pub(super) stores: &'a StoreTable,
@@ -38,62 +38,68 @@ pub(super) struct ClusterInfo<'a> {
 }
 
 impl ClusterInfo<'_> {
-    /// The store for one more peer of the region under `rule`, whose other peers are `beside` it.
+    /// The store for one more peer of the region under `rule`. `others` hold the rule's other
+    /// peers.
     ///
     /// Of the stores that hold no peer of the region, suit the rule and stay in service, those
     /// farthest from the others are candidates. Only then does it count whether they are connected
-    /// and have room now: PD rather waits than to place a peer badly. Of several the one with the
-    /// lowest score is taken. PD: `SelectStoreToAdd`.
+    /// and have room now: PD would rather wait than place a peer badly. Of several, the one with
+    /// the lowest score is taken. PD: `SelectStoreToAdd`.
     pub(super) fn target(
         &self,
         info: &RegionInfo,
         rule: &Rule,
-        beside: &[&StoreMeta],
+        others: &[&StoreMeta],
     ) -> StoreChoice {
-        self.farther_target(info, rule, beside, 0)
+        self.farther_target(info, rule, others, 0)
     }
 
-    /// The same, `at_least` so far from the others: for a peer that moves to a better place.
+    /// Like `select_store_to_add`, but only among stores at least `min_distance` from the `others`:
+    /// for a peer that moves to a better location.
     /// PD: `SelectStoreToImprove`.
     pub(super) fn farther_target(
         &self,
         info: &RegionInfo,
         rule: &Rule,
-        beside: &[&StoreMeta],
-        at_least: u64,
+        others: &[&StoreMeta],
+        min_distance: u64,
     ) -> StoreChoice {
-        let mut farthest = at_least;
+        let mut farthest = min_distance;
         let mut best: Option<(Score, StoreId)> = None;
-        let mut later: Option<Millis> = None;
+        let mut earliest_room: Option<Millis> = None;
         for (id, store) in self.stores {
-            let is_open = store.state == StoreState::Up
+            let is_candidate = store.state == StoreState::Up
                 && !store.is_down(self.now)
                 && info.region.peer_on(*id).is_none()
                 && rule.admits(&store.meta)
                 && !store.is_low_space(|| self.regions.count_on(*id), self.config)
-                && is_isolated(&store.meta, rule, beside);
-            let distance = distance_of(&store.meta, rule, beside);
-            if !is_open || distance < farthest {
+                && is_isolated(&store.meta, rule, others);
+            let distance = distance_of(&store.meta, rule, others);
+            if !is_candidate || distance < farthest {
                 continue;
             }
-            if farthest < distance {
-                (farthest, best, later) = (distance, None, None);
+            // A more distant store outranks all that were found so far, even if it has to wait.
+            if distance > farthest {
+                farthest = distance;
+                best = None;
+                earliest_room = None;
             }
+
             if store.is_disconnected(self.now) {
                 continue;
             }
             let (engine, size) = (store.meta.engine, info.approximate_size_mib);
             let room_at = self.limits.available_at(self.now, *id, engine, Load::Add, size);
             if self.now < room_at {
-                later = Some(later.map_or(room_at, |at| at.min(room_at)));
+                earliest_room = Some(earliest_room.map_or(room_at, |time| time.min(room_at)));
                 continue;
             }
             let candidate = (self.region_score(store), *id);
-            best = Some(best.map_or(candidate, |known| known.min(candidate)));
+            best = Some(best.map_or(candidate, |lowest| lowest.min(candidate)));
         }
-        match (best, later) {
+        match (best, earliest_room) {
             (Some((_, store)), _) => StoreChoice::Store(store),
-            (None, Some(at)) => StoreChoice::Deferred(at),
+            (None, Some(time)) => StoreChoice::Deferred(time),
             (None, None) => StoreChoice::Nowhere,
         }
     }
@@ -105,28 +111,26 @@ impl ClusterInfo<'_> {
     /// Whether leadership may be transferred to the store.
     /// PD: `builder.go:allowLeader`, `StoreStateFilter.Target`.
     pub(super) fn allows_leader(&self, info: &RegionInfo, store: StoreId) -> bool {
-        let is_in_service = |store: &&StoreRecord| {
-            store.state == StoreState::Up && !store.is_disconnected(self.now)
-        };
-        let store = self.stores.get(&store).filter(is_in_service);
-        let store = store.filter(|store| !self.schedulers.evicts(store.meta.id));
+        let Some(record) = self.stores.get(&store) else { return false };
+        let is_in_service = record.state == StoreState::Up && !record.is_disconnected(self.now);
+        if !is_in_service || self.schedulers.evicts(store) {
+            return false;
+        }
         let rules = self.rules.for_region(&info.region).unwrap_or_default();
-        store.is_some_and(|store| {
-            rules.iter().any(|rule| rule.role.allows_leader() && rule.admits(&store.meta))
-        })
+        rules.iter().any(|rule| rule.role.allows_leader() && rule.admits(&record.meta))
     }
 }
 
-/// How far the store is from those of the other peers, all in all. PD: `DistinctScore`.
-pub(super) fn distance_of(store: &StoreMeta, rule: &Rule, beside: &[&StoreMeta]) -> u64 {
-    let others = beside.iter().filter(|other| other.id != store.id);
+/// The sum of the store's distances from the `others`. PD: `DistinctScore`.
+pub(super) fn distance_of(store: &StoreMeta, rule: &Rule, others: &[&StoreMeta]) -> u64 {
+    let others = others.iter().filter(|other| other.id != store.id);
     others.map(|other| store.distance(other, &rule.location_labels)).sum()
 }
 
-/// Whether the rule's isolation level, if it has one, allows the store beside the others: it has
-/// to differ from each in some label down to that level. Without others PD takes none.
+/// Whether the rule's isolation level, if it has one, allows the store next to the `others`: it has
+/// to differ from each in some label down to that level. Without others, PD accepts no store.
 /// PD: `isolationFilter`.
-pub(super) fn is_isolated(store: &StoreMeta, rule: &Rule, beside: &[&StoreMeta]) -> bool {
+pub(super) fn is_isolated(store: &StoreMeta, rule: &Rule, others: &[&StoreMeta]) -> bool {
     let labels = &rule.location_labels;
     if labels.is_empty() || rule.isolation_level.is_empty() {
         return true;
@@ -135,7 +139,7 @@ pub(super) fn is_isolated(store: &StoreMeta, rule: &Rule, beside: &[&StoreMeta])
     let is_apart = |other: &&StoreMeta| {
         labels[..=level].iter().any(|label| store.label(label) != other.label(label))
     };
-    !beside.is_empty() && beside.iter().all(is_apart)
+    !others.is_empty() && others.iter().all(is_apart)
 }
 
 #[cfg(test)]

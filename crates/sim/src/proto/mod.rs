@@ -1,5 +1,5 @@
-//! What is said, as data: commands and their refusals, events, messages between stores and PD, and
-//! the small types that these carry. No behaviour of a cluster is here.
+//! The simulation's vocabulary, as plain data: commands and their refusals, events, and the
+//! messages between stores and PD. Start reading at `command.rs` and `event/mod.rs`.
 
 pub mod setup;
 pub mod command;

@@ -79,8 +79,8 @@ pub struct PlacementPolicy {
 /// The options as in SQL: `FOLLOWERS=4 CONSTRAINTS="[+zone=z1]"`.
 impl fmt::Display for PlacementPolicy {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        for (at, (option, value)) in self.options.iter().enumerate() {
-            let space = if at == 0 { "" } else { " " };
+        for (index, (option, value)) in self.options.iter().enumerate() {
+            let space = if index == 0 { "" } else { " " };
             let quote = match (option.is_number(), value.contains('"')) {
                 (true, _) => "",
                 (false, true) => "'",
@@ -132,9 +132,9 @@ impl PlacementPolicy {
             labels => list(labels)
                 .map_err(|_| "survival preference format should be in format [xxx=yyy, ...]")?,
         };
-        let rule = |(at, part): (usize, Part)| Rule {
+        let rule = |(index, part): (usize, Part)| Rule {
             group: RuleGroup { id: format!("TiDB_DDL_{table}"), index: 40, overrides: true },
-            id: format!("table_rule_{table}_{at}"),
+            id: format!("table_rule_{table}_{index}"),
             index: 40,
             start: Key::table_prefix(table),
             end: Key::table_prefix(TableId(table.0 + 1)),
@@ -157,7 +157,8 @@ impl PlacementPolicy {
         self.get(option).parse().unwrap_or(0)
     }
 
-    /// `PRIMARY_REGION`, `REGIONS` and `SCHEDULE`. TiDB: `NewBundleFromSugarOptions`.
+    /// The rules for a policy with `PRIMARY_REGION`, `REGIONS` and `SCHEDULE`, where a "region" is
+    /// a store label. TiDB: `NewBundleFromSugarOptions`.
     fn by_region(&self) -> Result<Vec<Part>, PolicyError> {
         let primary = self.get(PolicyOption::PrimaryRegion);
         let regions = self.get(PolicyOption::Regions).split(',').map(str::trim);
@@ -192,7 +193,8 @@ impl PlacementPolicy {
         ])
     }
 
-    /// `CONSTRAINTS` and its kind. TiDB: `NewBundleFromConstraintsOptions`.
+    /// The rules for a policy with `CONSTRAINTS`, or with constraints for leader, followers or
+    /// learners. TiDB: `NewBundleFromConstraintsOptions`.
     fn by_constraints(&self) -> Result<Vec<Part>, PolicyError> {
         use PolicyOption as O;
         let by_region = [O::PrimaryRegion, O::Regions, O::Schedule];
@@ -210,11 +212,11 @@ impl PlacementPolicy {
             parts.push(Part { role: RuleRole::Leader, count: 1, constraints: leader });
         }
         let (followers, learners) = (self.count(O::Followers), self.count(O::Learners));
-        let where_to = self.get(O::FollowerConstraints);
-        if !is_map || !where_to.is_empty() {
-            let is_counted = !is_map && where_to.starts_with('{');
+        let follower_constraints = self.get(O::FollowerConstraints);
+        if !is_map || !follower_constraints.is_empty() {
+            let is_counted = !is_map && follower_constraints.starts_with('{');
             let followers = if followers == 0 && !is_counted { 2 } else { followers };
-            parts.extend(with_role(where_to, RuleRole::Voter, followers)?);
+            parts.extend(with_role(follower_constraints, RuleRole::Voter, followers)?);
         } else if 0 < followers {
             return Err(MIXED);
         }
@@ -226,8 +228,8 @@ impl PlacementPolicy {
     }
 }
 
-/// What one list of constraints, or a map from such lists to counts, asks for. With a map, `count`
-/// is 0 or the sum. TiDB: `NewRules`.
+/// Parses a list of constraints for `count` replicas, or a map from such lists to counts. With a
+/// map, `count` must be 0 or their sum. TiDB: `NewRules`.
 fn with_role(text: &str, role: RuleRole, count: u64) -> Result<Vec<Part>, PolicyError> {
     let Some(map) = text.strip_prefix('{').and_then(|rest| rest.strip_suffix('}')) else {
         return match count == 0 && !text.is_empty() {
@@ -330,6 +332,7 @@ fn tidy(parts: Vec<Part>) -> Vec<Part> {
     parts
 }
 
+/// Merges the specs with the same role and constraints, and drops those without replicas.
 fn joined(parts: Vec<Part>) -> Vec<Part> {
     let mut joined: Vec<Part> = Vec::new();
     for part in parts.into_iter().filter(|part| 0 < part.count) {

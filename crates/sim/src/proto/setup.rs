@@ -93,10 +93,10 @@ pub enum SetupError {
 }
 
 impl RegionSetup {
-    /// How many of the writes in [`RegionSetup::ahead`] a quorum has: in a joint state, one of each
-    /// half.
+    /// How many of the writes in [`RegionSetup::ahead`] are committed: a majority of the voters has
+    /// them, in a joint state a majority of both configurations.
     pub fn committed(&self) -> u64 {
-        let of_half = |left_out: PeerRole| {
+        let committed_without = |left_out: PeerRole| {
             let voters = self.region.peers.iter().filter(|peer| match peer.role {
                 PeerRole::Voter => true,
                 PeerRole::Learner => false,
@@ -107,7 +107,7 @@ impl RegionSetup {
             writes.order_by(|a, b| b.cmp(a));
             writes.get(writes.len() / 2).copied().unwrap_or(0)
         };
-        of_half(PeerRole::DemotingVoter).min(of_half(PeerRole::IncomingVoter))
+        committed_without(PeerRole::DemotingVoter).min(committed_without(PeerRole::IncomingVoter))
     }
 }
 

@@ -1,4 +1,5 @@
-//! Tables that come, go and are split: what TiDB refuses, and at which keys it has regions split.
+//! `SPLIT TABLE`: which split points TiDB accepts, and their keys. Also the timing of TiDB's
+//! garbage collection.
 //! TiDB: `pkg/ddl/table.go`, `pkg/executor/split.go`, `pkg/store/gcworker/gc_worker.go`.
 
 use crate::base::sorted::SortedSet;
@@ -10,34 +11,34 @@ use crate::proto::refusal::{LEAST_STEP, MOST_REGIONS, TableFault};
 
 /// How often TiDB collects garbage. TiDB: `tidb_gc_run_interval`.
 pub const GC_INTERVAL_MS: u64 = 10 * MINUTE;
-/// What was dropped more recently is kept. TiDB: `tidb_gc_life_time`.
+/// A dropped table is kept for at least this long. TiDB: `tidb_gc_life_time`.
 pub const GC_LIFE_TIME_MS: u64 = 10 * MINUTE;
+
 impl SplitPoints {
-    /// Whether TiDB takes them.
+    /// Checks that TiDB accepts these split points.
     ///
     /// # Errors
-    /// What it would answer.
+    /// TiDB's error, if the range of `BETWEEN` cannot be divided into that many Regions.
     pub(crate) fn check(&self) -> Result<(), TableFault> {
-        match *self {
-            SplitPoints::By(_) => Ok(()),
-            SplitPoints::Between { regions, .. } if MOST_REGIONS < regions => {
-                Err(TableFault::TooManyRegions)
-            }
-            SplitPoints::Between { regions: 0, .. } => Err(TableFault::NoRegions),
-            SplitPoints::Between { lower, upper, .. } if upper <= lower => {
-                Err(TableFault::NotAscending { lower, upper })
-            }
-            SplitPoints::Between { lower, upper, regions } => {
-                match upper.abs_diff(lower) / regions {
-                    step if step < LEAST_STEP => Err(TableFault::TooNarrow { step }),
-                    _ => Ok(()),
-                }
-            }
+        let SplitPoints::Between { lower, upper, regions } = *self else { return Ok(()) };
+        if regions > MOST_REGIONS {
+            return Err(TableFault::TooManyRegions);
         }
+        if regions == 0 {
+            return Err(TableFault::NoRegions);
+        }
+        if upper <= lower {
+            return Err(TableFault::NotAscending { lower, upper });
+        }
+        let step = upper.abs_diff(lower) / regions;
+        if step < LEAST_STEP {
+            return Err(TableFault::TooNarrow { step });
+        }
+        Ok(())
     }
 
-    /// The keys at which a table is split, ascending. A table here has no index, so that nothing
-    /// is split off before its rows.
+    /// The keys at which a table is split, ascending and without duplicates. Simulated tables have
+    /// no indexes, so these are all keys of rows.
     pub(crate) fn keys(&self, table: TableId) -> Vec<Key> {
         let rows: Vec<i64> = match self {
             SplitPoints::By(rows) => rows.clone(),

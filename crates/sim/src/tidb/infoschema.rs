@@ -1,5 +1,5 @@
 //! The tables of `information_schema` that show stores, regions and TiFlash replicas: their names
-//! and columns. What stands in them is the view's to fill.
+//! and columns. The crate `view` fills in their rows.
 //! TiDB: `pkg/infoschema/tables.go`.
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -25,7 +25,7 @@ impl InfoTable {
         InfoTable::TikvStoreStatus,
     ];
 
-    /// Its name in `information_schema`, in small letters.
+    /// Its name in `information_schema`, in lower case.
     pub fn name(self) -> &'static str {
         match self {
             InfoTable::TiflashReplica => "tiflash_replica",

@@ -1,8 +1,9 @@
-//! TiDB, as far as TiFlash replicas go: the rule a table's `SET TIFLASH REPLICA` writes to PD, and
-//! the poll that decides whether the replica is available.
-//! TiDB: `pkg/ddl/ddl_tiflash_api.go`.
+//! The model of TiDB: its tables and placement policies, and their TiFlash replicas.
 //!
-//! The poll's own HTTP requests take no time here.
+//! `SET TIFLASH REPLICA` only writes a placement rule to PD. [`Tidb`] then *polls* PD and the
+//! TiFlash stores every two seconds (a *tick*) to update each [`Table`]'s AVAILABLE and PROGRESS;
+//! start reading at `Tidb::poll`. The poll's HTTP requests take no simulated time. [`clients`]
+//! sends the reads and writes. TiDB: `pkg/ddl/ddl_tiflash_api.go`.
 
 pub mod clients;
 pub mod ddl;
@@ -12,7 +13,7 @@ use crate::base::sorted::{SortedMap, SortedSet};
 
 use crate::base::ids::{EventId, Millis, RegionId, SECOND, StoreId, TableId};
 use crate::base::order;
-use crate::base::region::{Key, Peer, PeerRole, Region};
+use crate::base::region::{Key, PeerRole, Region};
 use crate::base::release::{AvailableWhen, DownTiflash};
 use crate::base::store::{Engine, StoreStatus};
 use crate::pd::Pd;
@@ -25,7 +26,7 @@ use crate::world::context::Context;
 
 /// Interval of the poll. TiDB: `PollTiFlashInterval`.
 pub const POLL_MS: u64 = 2 * SECOND;
-/// Polls between two looks at PD's list of TiFlash stores. TiDB: `UpdateTiFlashStoreTick`.
+/// Ticks between two refreshes of the list of TiFlash stores. TiDB: `UpdateTiFlashStoreTick`.
 const STORE_LIST_TICKS: u64 = 5;
 /// A table's poll backs off from 1 to this many ticks. TiDB: `PollTiFlashBackoffMaxTick`.
 const BACKOFF_MAX_TICKS: u64 = 10;
@@ -44,12 +45,12 @@ pub struct Tidb {
     schemas: SortedSet<String>,
     /// The database that `USE` has selected.
     selected: Option<String>,
-    /// The last id that was given to a table or to the job that made it.
+    /// The last ID that was given to a table or to the DDL job that created it.
     last_id: u64,
     dropped: Vec<DroppedTable>,
     policies: Vec<PlacementPolicy>,
     ticks: u64,
-    /// TiFlash stores as of the last look at PD.
+    /// The TiFlash stores as of the last refresh from PD.
     tiflash: Vec<(StoreId, StoreStatus)>,
 }
 
@@ -65,7 +66,7 @@ pub struct Table {
     pub available: bool,
     /// PROGRESS in 1/10000: replicas found, of regions times REPLICA_COUNT.
     pub progress_bp: u64,
-    /// The count that the table is to have once its health check passes; `None` mostly.
+    /// A new replica count that is held back until the table passes its health check.
     pub held: Option<u64>,
     /// The regions short of a replica at the last poll.
     pub missing: Vec<RegionId>,
@@ -74,11 +75,11 @@ pub struct Table {
 }
 
 impl Table {
-    /// Whether it should have a TiFlash replica, and has none that a query can count on: AVAILABLE
-    /// is 0, PROGRESS is below 1, or the change is held back.
+    /// Whether the table should have a TiFlash replica that is not ready: AVAILABLE is 0, PROGRESS
+    /// is below 1, or the change is held back.
     pub fn awaits_tiflash(&self) -> bool {
-        let is_ready = self.available && PROGRESS_FULL <= self.progress_bp;
-        self.held.is_some() || 0 < self.replica_count && !is_ready
+        let is_ready = self.available && self.progress_bp >= PROGRESS_FULL;
+        self.held.is_some() || (self.replica_count > 0 && !is_ready)
     }
 }
 
@@ -96,15 +97,16 @@ pub struct DroppedTable {
 /// How many ticks a table waits between polls: 1 at first, then ×1.5 up to 10.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Backoff {
-    /// In half ticks, so that no fraction is lost to whole numbers at the start.
+    /// Counted in half ticks, so that the first factor of 1.5 is not lost to rounding.
     threshold_halves: u64,
+    /// The ticks since the last poll.
     counter: u64,
 }
 
 impl Backoff {
     const START: Backoff = Backoff { threshold_halves: 2, counter: 0 };
 
-    /// Whether the table is polled at this tick.
+    /// Counts a tick, and returns whether the table is polled at it. Each poll lengthens the wait.
     fn is_due(&mut self) -> bool {
         self.counter += 1;
         if 2 * self.counter < self.threshold_halves {
@@ -117,6 +119,7 @@ impl Backoff {
 }
 
 impl Tidb {
+    /// Creates TiDB with the setup's tables, their databases, and the database `test`.
     pub(crate) fn new(tables: &[TableSetup]) -> Tidb {
         let schema = |setup: &TableSetup| setup.name.split('.').next().map(str::to_owned);
         Tidb {
@@ -131,7 +134,7 @@ impl Tidb {
         }
     }
 
-    /// Every table, in the order in which they came to be.
+    /// Every table, in the order of creation.
     pub fn tables(&self) -> impl Iterator<Item = &Table> {
         self.tables.iter()
     }
@@ -141,8 +144,7 @@ impl Tidb {
         self.tables.iter().find(|table| table.name.eq_ignore_ascii_case(name))
     }
 
-    /// Whether there is a database of this name: those of the tables there were at the start,
-    /// `test`, and those that were created.
+    /// Whether a database of this name exists.
     pub fn has_schema(&self, name: &str) -> bool {
         self.schemas.iter().any(|known| known.eq_ignore_ascii_case(name))
     }
@@ -155,13 +157,13 @@ impl Tidb {
     /// A table's name with its database.
     ///
     /// # Errors
-    /// It has none, and none is selected.
+    /// The name has no database, and none is selected.
     pub fn qualified(&self, table: &str) -> Result<String, TableFault> {
-        match &self.selected {
-            _ if table.contains('.') => Ok(table.to_owned()),
-            Some(schema) => Ok(format!("{schema}.{table}")),
-            None => Err(TableFault::NoDatabase),
+        if table.contains('.') {
+            return Ok(table.to_owned());
         }
+        let schema = self.selected.as_ref().ok_or(TableFault::NoDatabase)?;
+        Ok(format!("{schema}.{table}"))
     }
 
     /// `CREATE DATABASE`.
@@ -182,12 +184,12 @@ impl Tidb {
         self.policies.iter().find(|policy| policy.name == name)
     }
 
-    /// Writes a placement policy, and returns the tables that have it.
+    /// Creates or replaces a placement policy, and returns the tables that use it.
     pub(crate) fn set_policy(&mut self, policy: &PlacementPolicy) -> Vec<TableId> {
         self.drop_policy(&policy.name);
         self.policies.push(policy.clone());
-        let has_it = |table: &&Table| table.policy.as_ref() == Some(&policy.name);
-        self.tables.iter().filter(has_it).map(|table| table.id).collect()
+        let uses_policy = |table: &&Table| table.policy.as_ref() == Some(&policy.name);
+        self.tables.iter().filter(uses_policy).map(|table| table.id).collect()
     }
 
     /// `DROP PLACEMENT POLICY`.
@@ -197,11 +199,15 @@ impl Tidb {
 
     /// `ALTER TABLE … PLACEMENT POLICY`, for a table that exists.
     pub(crate) fn place(&mut self, table: TableId, policy: Option<String>) {
-        let table = self.tables.iter_mut().find(|t| t.id == table);
-        table.expect("the command was checked").policy = policy;
+        self.table_mut(table).policy = policy;
     }
 
-    /// The ID of the next table. A table and the job that makes it have an ID each.
+    /// The table with this ID, which must exist.
+    fn table_mut(&mut self, id: TableId) -> &mut Table {
+        self.tables.iter_mut().find(|table| table.id == id).expect("the command was checked")
+    }
+
+    /// The ID of the next table. A table and the DDL job that creates it take one ID each.
     pub(crate) fn next_table_id(&self) -> TableId {
         TableId(self.last_id + 2)
     }
@@ -216,27 +222,32 @@ impl Tidb {
         id
     }
 
-    /// `DROP TABLE`, for a table that exists.
-    pub(crate) fn drop_table(&mut self, id: TableId, at: Millis) -> String {
-        let place = self.tables.iter().position(|table| table.id == id);
-        let table = self.tables.remove(place.expect("the command was checked"));
-        let (name, replica_count) = (table.name.clone(), table.replica_count);
-        self.dropped.push(DroppedTable { id, name, at, replica_count });
+    /// `DROP TABLE`, for a table that exists. Queues it for garbage collection, and returns its
+    /// name.
+    pub(crate) fn drop_table(&mut self, id: TableId, now: Millis) -> String {
+        let index = self.tables.iter().position(|table| table.id == id);
+        let table = self.tables.remove(index.expect("the command was checked"));
+        self.dropped.push(DroppedTable {
+            id,
+            name: table.name.clone(),
+            at: now,
+            replica_count: table.replica_count,
+        });
         table.name
     }
 
-    /// Takes the tables out that were dropped by then.
-    pub(crate) fn take_dropped(&mut self, by: Millis) -> Vec<DroppedTable> {
-        let (due, rest) = std::mem::take(&mut self.dropped).into_iter().partition(|t| t.at <= by);
+    /// Removes and returns the tables that were dropped at or before `safe_point`.
+    pub(crate) fn take_dropped(&mut self, safe_point: Millis) -> Vec<DroppedTable> {
+        let dropped = std::mem::take(&mut self.dropped);
+        let (due, rest) = dropped.into_iter().partition(|table| table.at <= safe_point);
         self.dropped = rest;
         due
     }
 
-    /// `ALTER TABLE … SET TIFLASH REPLICA count`, for a table that exists. 0 and then n begins
-    /// anew; a change between other numbers keeps AVAILABLE (tidb#63293).
+    /// `ALTER TABLE … SET TIFLASH REPLICA count`, for a table that exists. A change from or to 0
+    /// resets AVAILABLE and PROGRESS; any other keeps them (tidb#63293).
     pub(crate) fn set_replica(&mut self, table: TableId, count: u64) {
-        let table =
-            self.tables.iter_mut().find(|t| t.id == table).expect("the command was checked");
+        let table = self.table_mut(table);
         if table.replica_count == 0 || count == 0 {
             table.available = false;
             table.progress_bp = 0;
@@ -247,48 +258,49 @@ impl Tidb {
         table.backoff = Backoff::START;
     }
 
-    /// Puts a change off. It takes the place of one that is held already: only the last would be
-    /// seen of the two.
+    /// Holds a change of the replica count back. It replaces an earlier held change, whose result
+    /// it would overwrite anyway.
     pub(crate) fn hold(&mut self, table: TableId, count: u64) {
-        let table = self.tables.iter_mut().find(|t| t.id == table);
-        table.expect("the command was checked").held = Some(count);
+        self.table_mut(table).held = Some(count);
     }
 
-    /// The changes that are held, in the order of the tables.
+    /// Each table with a change that is held back, and its new replica count.
     pub(crate) fn held(&self) -> Vec<(TableId, u64)> {
         let held = |table: &Table| table.held.map(|count| (table.id, count));
         self.tables.iter().filter_map(held).collect()
     }
 
-    /// One tick of the poll. TiDB: `refreshTiFlashTicker`.
+    /// Runs one tick of the poll, which updates AVAILABLE and PROGRESS of the tables with TiFlash
+    /// replicas. TiDB: `refreshTiFlashTicker`.
     pub(crate) fn poll(&mut self, pd: &Pd, stores: &SortedMap<StoreId, Store>, ctx: &mut Context) {
-        // Without PD it knows neither the stores nor the regions.
+        // Without PD, TiDB knows neither the stores nor the Regions.
         if !pd.is_serving() {
             return;
         }
         if self.ticks.is_multiple_of(STORE_LIST_TICKS) {
-            let is_tiflash = |engine| engine == Engine::TiFlash;
             self.tiflash = pd
                 .stores()
                 .values()
-                .filter(|record| is_tiflash(record.meta.engine))
+                .filter(|record| record.meta.engine == Engine::TiFlash)
                 .map(|record| (record.meta.id, record.status(ctx.now)))
                 .collect();
         }
         self.ticks += 1;
+
         for table in self.tables.iter_mut().filter(|table| 0 < table.replica_count) {
             if !table.available && !table.backoff.is_due() {
                 continue;
             }
+            // Releases differ in how many replicas of each Region make a table available.
             let count = |rule| count_replicas(table, rule, &self.tiflash, pd, stores, ctx);
-            if let Some(found) = ctx.knobs.decide(count) {
-                table.take(found, pd, ctx);
+            if let Some(progress) = ctx.knobs.decide(count) {
+                table.take(progress, pd, ctx);
             }
         }
     }
 }
 
-/// What one look at a table's replicas found.
+/// The result of one poll of a table's replicas.
 #[derive(PartialEq)]
 struct Found {
     progress_bp: u64,
@@ -311,53 +323,52 @@ impl Table {
         }
     }
 
-    fn take(&mut self, found: Found, pd: &Pd, ctx: &mut Context) {
-        self.progress_bp = found.progress_bp;
-        if !self.available && found.progress_bp == PROGRESS_FULL {
+    /// Stores the result of a poll. Emits an event if the table has become available, or if other
+    /// Regions lack a replica than before.
+    fn take(&mut self, progress: Found, pd: &Pd, ctx: &mut Context) {
+        self.progress_bp = progress.progress_bp;
+        if !self.available && progress.progress_bp == PROGRESS_FULL {
             self.available = true;
             self.missing.clear();
             let cause = ctx.events.latest(Subject::Table(self.id));
             ctx.emit(EventKind::TableAvailable(self.id), cause);
-        } else if found.missing != self.missing {
-            self.missing = found.missing;
+        } else if progress.missing != self.missing {
+            self.missing = progress.missing;
             if !self.missing.is_empty() {
                 let causes = self.reasons(pd, ctx);
-                let (table, progress_bp) = (self.id, self.progress_bp);
-                let missing = self.missing.clone();
-                let available = self.available;
-                ctx.emit(
-                    EventKind::TableNotReady { table, available, progress_bp, missing },
-                    causes,
-                );
+                let event = EventKind::TableNotReady {
+                    table: self.id,
+                    available: self.available,
+                    progress_bp: self.progress_bp,
+                    missing: self.missing.clone(),
+                };
+                ctx.emit(event, causes);
             }
         }
     }
 
-    /// Why replicas are missing, of the first regions: what PD cannot repair and what became of
-    /// the learners; and last the rule.
+    /// The events that explain why replicas are missing: the latest ones about the learners and
+    /// PD's repairs of the first few Regions, and finally the latest one about the table.
     fn reasons(&self, pd: &Pd, ctx: &Context) -> Vec<EventId> {
+        const MAX_REGIONS: usize = 3;
         let events = &ctx.events;
-        let about = |region: &RegionId| {
-            let members = pd.region(*region).map(|info| info.region.peers.clone());
-            let learners = members.unwrap_or_default().into_iter().filter(|peer| is_learner(*peer));
-            let peers = learners.map(|peer| Subject::Peer(*region, peer.id));
-            let subjects: Vec<Subject> = peers.chain([Subject::Repair(*region)]).collect();
-            subjects.into_iter().filter_map(|subject| events.latest(subject))
-        };
-        let mut causes: Vec<EventId> = self.missing.iter().take(3).flat_map(about).collect();
-        causes = order::nearest_first(causes);
+        let mut causes = Vec::new();
+        for &region in self.missing.iter().take(MAX_REGIONS) {
+            let members = pd.region(region).into_iter().flat_map(|info| &info.region.peers);
+            for learner in members.filter(|peer| peer.role == PeerRole::Learner) {
+                causes.extend(events.latest(Subject::Peer(region, learner.id)));
+            }
+            causes.extend(events.latest(Subject::Repair(region)));
+        }
+        let mut causes = order::nearest_first(causes);
         causes.extend(events.latest(Subject::Table(self.id)));
         causes
     }
 }
 
-fn is_learner(peer: Peer) -> bool {
-    peer.role == PeerRole::Learner
-}
-
-/// Asks PD for the table's regions and every TiFlash store for its replicas. `None` where TiDB
-/// gives up and leaves the table as it is: a store that PD calls Up or Disconnected does not
-/// answer, or PD knows no region. TiDB: `infosync.CalculateTiFlashProgress`.
+/// Counts a table's replicas, by asking PD for its Regions and each store in `tiflash` for its
+/// peers. `None` if TiDB gives up and leaves the table as it is: PD knows no Region, or a store
+/// that should be alive does not answer. TiDB: `infosync.CalculateTiFlashProgress`.
 fn count_replicas(
     table: &Table,
     rule: AvailableWhen,
@@ -366,7 +377,8 @@ fn count_replicas(
     stores: &SortedMap<StoreId, Store>,
     ctx: &Context,
 ) -> Option<Found> {
-    let (start, end) = (Key::record_prefix(table.id), Key::table_prefix(TableId(table.id.0 + 1)));
+    let start = Key::record_prefix(table.id);
+    let end = Key::table_prefix(TableId(table.id.0 + 1));
     let mut replicas: SortedMap<RegionId, u64> =
         SortedMap::from_iter(pd.regions_in(&start, &end).map(|info| (info.region.id, 0)));
     let per_region = match rule {
@@ -377,6 +389,7 @@ fn count_replicas(
     if wanted == 0 {
         return None;
     }
+
     let mut found = 0;
     for (store, status) in tiflash {
         match status {
@@ -385,12 +398,13 @@ fn count_replicas(
             StoreStatus::Down | StoreStatus::Offline | StoreStatus::Tombstone => continue,
         }
         let answers = |store: &&Store| store.is_running() && !ctx.machines.is_stalled(store.id());
-        // One TiFlash store that PD takes for alive and that does not answer ends the look at the
-        // table: TiDB keeps AVAILABLE as it was.
+        // A single store that does not answer aborts the whole count.
         let store = stores.get(store).filter(answers)?;
-        let is_here =
+
+        let overlaps_table =
             |region: &Region| region.start < end && (region.end.is_empty() || start < region.end);
-        let ready = store.peers().filter(|peer| peer.is_initialized() && is_here(peer.region()));
+        let ready =
+            store.peers().filter(|peer| peer.is_initialized() && overlaps_table(peer.region()));
         for peer in ready {
             // TiFlash also counts a region that PD does not know in this range.
             let Some(count) = replicas.get_mut(&peer.region_id()) else {
@@ -398,17 +412,18 @@ fn count_replicas(
                 continue;
             };
             *count += 1;
-            // It counts regions that have a replica, or replicas, even if they are too many.
+            // Depending on the release, TiDB counts Regions with a replica, or all replicas.
             found += match rule {
                 AvailableWhen::OneReplica => u64::from(*count == 1),
                 AvailableWhen::AllReplicas => 1,
             };
         }
     }
-    let short = |(region, count): (&RegionId, &u64)| (*count < per_region).then_some(*region);
+
+    let lacking = replicas.iter().filter(|(_, count)| **count < per_region);
     Some(Found {
         progress_bp: (found * PROGRESS_FULL / wanted).min(PROGRESS_FULL),
-        missing: replicas.iter().filter_map(short).collect(),
+        missing: lacking.map(|(region, _)| *region).collect(),
     })
 }
 

@@ -1,5 +1,5 @@
-//! A TiKV store: the peers of its regions, and the client that sends their messages to other
-//! stores.
+//! The model of a TiKV store. [`raftstore`] runs the peers of its regions, and is the place to
+//! start reading. [`raft_client`] sends their messages to other stores.
 
 pub mod raft_client;
 pub mod raftstore;

@@ -1,5 +1,5 @@
-//! What became of clients' requests. A write counts as lost if it was acknowledged (a leader had
-//! applied it, and said so) and the log that recovery left does not have it.
+//! Counts the outcomes of clients' requests. A write is *lost* if a leader has acknowledged it, and
+//! it is not in the log that an unsafe recovery has left.
 
 use std::ops::RangeInclusive;
 
@@ -10,7 +10,7 @@ use crate::proto::request::{RequestKind, RequestOutcome, SqlError};
 
 const OUTCOMES: usize = RequestOutcome::ALL.len();
 
-/// See the module. Counts are of tries: a request that is sent on to another peer counts twice.
+/// Counts attempts, not statements: a request that is redirected to another peer counts twice.
 #[derive(Debug, Default)]
 pub struct ClientStats {
     regions: SortedMap<RegionId, [[u64; OUTCOMES]; 2]>,
@@ -35,25 +35,25 @@ struct Acknowledged {
 }
 
 impl ClientStats {
-    /// Tries of this kind that came out so, of all regions.
-    pub fn total(&self, ask: RequestKind, outcome: RequestOutcome) -> u64 {
-        self.regions.values().map(|counts| counts[ask as usize][outcome as usize]).sum()
+    /// The number of attempts of this kind with this outcome, in all Regions.
+    pub fn total(&self, kind: RequestKind, outcome: RequestOutcome) -> u64 {
+        self.regions.values().map(|counts| counts[kind as usize][outcome as usize]).sum()
     }
 
-    /// Tries of this kind that came out so, of one region.
-    pub fn of_region(&self, region: RegionId, ask: RequestKind, outcome: RequestOutcome) -> u64 {
-        self.regions.get(&region).map_or(0, |counts| counts[ask as usize][outcome as usize])
+    /// The number of attempts of this kind with this outcome, in one Region.
+    pub fn of_region(&self, region: RegionId, kind: RequestKind, outcome: RequestOutcome) -> u64 {
+        self.regions.get(&region).map_or(0, |counts| counts[kind as usize][outcome as usize])
     }
 
     /// The statements that TiDB has ended with an error, after all their tries. Queries that only
     /// TiFlash may answer are in [`ClientStats::queries_refused`].
     pub fn errors(&self) -> impl Iterator<Item = (RequestKind, SqlError, u64)> {
-        self.errors.iter().map(|((ask, error), count)| (*ask, *error, *count))
+        self.errors.iter().map(|((kind, error), count)| (*kind, *error, *count))
     }
 
     /// Requests of this kind that had their timestamp, and failed for good at their Region.
-    pub fn given_up(&self, ask: RequestKind) -> u64 {
-        self.given_up[ask as usize]
+    pub fn given_up(&self, kind: RequestKind) -> u64 {
+        self.given_up[kind as usize]
     }
 
     /// Writes that were acknowledged.
@@ -61,7 +61,7 @@ impl ClientStats {
         self.total(RequestKind::Write, RequestOutcome::Answered)
     }
 
-    /// Tries of writes that came to nothing.
+    /// The number of write attempts that have failed.
     pub fn refused(&self) -> u64 {
         let all: u64 = RequestOutcome::ALL
             .iter()
@@ -87,7 +87,11 @@ impl ClientStats {
 
     /// Acknowledged writes to a table that recovery has lost.
     pub fn lost_in(&self, table: TableId) -> u64 {
-        self.lost.iter().filter(|((_, of), _)| *of == table).map(|(_, count)| count).sum()
+        self.lost
+            .iter()
+            .filter(|((_, written_table), _)| *written_table == table)
+            .map(|(_, count)| count)
+            .sum()
     }
 
     /// How many regions with keys of this table recovery has created empty.
@@ -102,22 +106,22 @@ impl ClientStats {
         self.queries.values().sum()
     }
 
-    /// TiFlash queries that were not, by table and error.
+    /// The number of failed TiFlash queries, by table and error.
     pub fn queries_refused(&self) -> impl Iterator<Item = (TableId, SqlError, u64)> {
         self.refused_queries.iter().map(|((table, error), count)| (*table, *error, *count))
     }
 
-    pub(crate) fn count(&mut self, region: RegionId, ask: RequestKind, outcome: RequestOutcome) {
-        self.regions.entry(region).or_default()[ask as usize][outcome as usize] += 1;
+    pub(crate) fn count(&mut self, region: RegionId, kind: RequestKind, outcome: RequestOutcome) {
+        self.regions.entry(region).or_default()[kind as usize][outcome as usize] += 1;
     }
 
-    pub(crate) fn give_up(&mut self, ask: RequestKind, error: SqlError) {
-        self.given_up[ask as usize] += 1;
-        self.count_error(ask, error);
+    pub(crate) fn give_up(&mut self, kind: RequestKind, error: SqlError) {
+        self.given_up[kind as usize] += 1;
+        self.count_error(kind, error);
     }
 
-    pub(crate) fn count_error(&mut self, ask: RequestKind, error: SqlError) {
-        *self.errors.entry((ask, error)).or_default() += 1;
+    pub(crate) fn count_error(&mut self, kind: RequestKind, error: SqlError) {
+        *self.errors.entry((kind, error)).or_default() += 1;
     }
 
     pub(crate) fn count_query(&mut self, table: TableId, result: Result<(), SqlError>) {
@@ -128,7 +132,8 @@ impl ClientStats {
         *count += 1;
     }
 
-    /// A leader has applied a client's write to a table, and said so.
+    /// Records that a leader has acknowledged the write at a log index. Consecutive indices are
+    /// stored as one run.
     pub(crate) fn acknowledge(&mut self, region: &Region, table: TableId, index: u64) {
         self.count(region.id, RequestKind::Write, RequestOutcome::Answered);
         let fresh = || Acknowledged { key: region.start.clone(), runs: Vec::new() };
@@ -139,12 +144,13 @@ impl ClientStats {
         }
     }
 
-    /// Recovery has left a log without the committed entries from `from` on.
+    /// Counts the acknowledged writes from log index `from` on as lost, after a recovery has
+    /// dropped those entries.
     pub(crate) fn lose_from(&mut self, region: RegionId, from: u64) {
         let written = self.acknowledged.range(all_tables(region));
-        let written: Vec<(RegionId, TableId)> = written.map(|(of, _)| *of).collect();
-        for of in written {
-            let Some(acknowledged) = self.acknowledged.get_mut(&of) else { continue };
+        let written: Vec<(RegionId, TableId)> = written.map(|(key, _)| *key).collect();
+        for key in written {
+            let Some(acknowledged) = self.acknowledged.get_mut(&key) else { continue };
             let mut lost = 0;
             for (first, last) in &mut acknowledged.runs {
                 if from <= *last {
@@ -153,11 +159,12 @@ impl ClientStats {
                 }
             }
             acknowledged.runs.retain(|(first, last)| first <= last);
-            *self.lost.entry(of).or_default() += lost;
+            *self.lost.entry(key).or_default() += lost;
         }
     }
 
-    /// Recovery has created an empty region for keys that no peer held.
+    /// Counts all acknowledged writes in the range of `empty` as lost, after a recovery has created
+    /// that Region in place of the lost ones.
     pub(crate) fn lose_range(&mut self, empty: &Region) {
         let inside = |acknowledged: &Acknowledged| empty.contains(&acknowledged.key);
         let gone: SortedSet<RegionId> = self
@@ -171,7 +178,7 @@ impl ClientStats {
     }
 }
 
-/// What is counted of a region, whatever the table.
+/// The range of map keys that covers all tables of a Region.
 fn all_tables(region: RegionId) -> RangeInclusive<(RegionId, TableId)> {
     (region, TableId(0))..=(region, TableId(u64::MAX))
 }

@@ -1,5 +1,5 @@
-//! What every part of the cluster needs while something happens: the time, the knobs, chance, the
-//! queue, the network and the event log.
+//! The state that every handler of the simulation shares: the time, the release behaviors, the
+//! random generator, the event queue, the network and the event log.
 
 use crate::base::sorted::SortedMap;
 use std::sync::Arc;
@@ -44,7 +44,7 @@ pub(crate) struct Context {
     pub(crate) checker: Checker,
     pub(crate) client_stats: ClientStats,
     pub(crate) meters: Meters,
-    /// Folded at each message and event: two runs that went the same way have the same.
+    /// A hash of the delivered messages, which is part of the run's fingerprint.
     pub(crate) trace: Fingerprint,
     /// Stores whose process has just panicked, as TiKV does on a log that cannot be right.
     pub(crate) panicked: Vec<StoreId>,
@@ -56,10 +56,10 @@ pub(crate) struct Context {
 
 impl Context {
     /// A context at the start of a run.
-    pub(crate) fn new(knobs: KnobReader, setup: &Setup, seed: u64) -> Context {
+    pub(crate) fn new(behaviors: KnobReader, setup: &Setup, seed: u64) -> Context {
         Context {
             now: Millis::ZERO,
-            knobs,
+            knobs: behaviors,
             cores: setup.cores,
             raft_log_gc_count_limit: setup.raft_log_gc_count_limit.unwrap_or(LOG_GC_LIMIT),
             prng: Prng::new(seed),
@@ -101,7 +101,8 @@ impl Context {
         listener.is_some_and(|to| self.network.carries(from, to) && !self.machines.is_stalled(to))
     }
 
-    /// Records committed entries that the region's new leader lacks.
+    /// Emits an event for the committed entries that a Region's new leader lacks, and counts their
+    /// writes as lost.
     pub(crate) fn report_losses(&mut self, region: RegionId, cause: EventId) {
         for (lost_in, from, to) in self.checker.take_losses() {
             assert_eq!(lost_in, region, "a loss is recorded as soon as it is found");

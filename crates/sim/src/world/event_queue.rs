@@ -1,5 +1,5 @@
-//! What is going to happen, in order of time. What is due at the same moment happens
-//! in the order in which it was scheduled.
+//! The event queue: the messages and timers (*items*) that are due in the future, in order of time.
+//! Items with the same time keep the order in which they were scheduled.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -79,7 +79,7 @@ pub(crate) enum Scheduled {
 }
 
 impl Scheduled {
-    /// At which store it happens; `None` where it is at PD or TiDB.
+    /// The store that handles the item; `None` if PD, TiDB or TiUP does.
     pub(crate) fn store(&self) -> Option<StoreId> {
         match self {
             Scheduled::Raft(envelope) => Some(envelope.to.store),
@@ -161,14 +161,15 @@ impl EventQueue {
         self.scheduled.entry(at).or_default().push_back(item);
     }
 
-    /// Takes away the snapshot of a region that is on its way to a peer.
+    /// Removes a snapshot that is on its way to the peer `to`, and the report of its completion.
     pub(crate) fn cancel_snapshot(&mut self, region: RegionId, to: PeerId) {
         let is_snapshot = |item: &Scheduled| {
             if let Scheduled::Raft(envelope) = item {
                 matches!(envelope.body, Body::Snapshot(..))
-                    && (envelope.region, envelope.to.id) == (region, to)
-            } else if let Scheduled::SnapshotSent { region: of, to: peer, .. } = item {
-                (*of, peer.id) == (region, to)
+                    && envelope.region == region
+                    && envelope.to.id == to
+            } else if let Scheduled::SnapshotSent { region: sent_region, to: peer, .. } = item {
+                *sent_region == region && peer.id == to
             } else {
                 false
             }
@@ -184,10 +185,11 @@ impl EventQueue {
         self.scheduled.first_key_value().map(|(at, _)| *at)
     }
 
-    /// Takes the next thing if it is due by `until`.
+    /// Removes the next item and returns it with its time, if it is due by `until`.
     pub(crate) fn pop(&mut self, until: Millis) -> Option<(Millis, Scheduled)> {
         let mut next = self.scheduled.first_entry().filter(|next| *next.key() <= until)?;
-        let (at, item) = (*next.key(), next.get_mut().pop_front()?);
+        let at = *next.key();
+        let item = next.get_mut().pop_front()?;
         if next.get().is_empty() {
             next.remove();
         }

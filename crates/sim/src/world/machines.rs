@@ -1,6 +1,6 @@
-//! What is wrong with the machines that stores run on: processes that stall, disks that are slow,
-//! appliers that stand still, clocks that are off. Nothing of it ends with a store's process but a
-//! stall and a held applier; `heal` ends all.
+//! Faults of the stores' machines: stalled processes, slow disks, paused applying and skewed
+//! clocks.
+//! A stall and paused applying end with the store's process; `heal` ends all of them.
 
 use crate::base::sorted::{Order, SortedMap};
 
@@ -32,7 +32,7 @@ impl Machines {
         self.stalls.entry(store).or_insert(Stall { since: now, held: Vec::new() });
     }
 
-    /// The store's process runs again. Returns since when it stalled and what has waited.
+    /// Ends a store's stall. Returns when it began, and the queue items that have waited.
     pub(crate) fn wake(&mut self, store: StoreId) -> Option<(Millis, Vec<Scheduled>)> {
         self.stalls.remove(&store).map(|stall| (stall.since, stall.held))
     }
@@ -50,7 +50,7 @@ impl Machines {
         self.stalls.keys().copied().collect()
     }
 
-    /// Keeps what cannot happen at a stalled store; gives back what can.
+    /// Holds a queue item back if its store is stalled. Otherwise returns it, to be dispatched.
     pub(crate) fn hold(&mut self, item: Scheduled) -> Option<Scheduled> {
         if self.stalls.is_empty() {
             return Some(item);
@@ -80,10 +80,10 @@ impl Machines {
         self.slow_disks.get(&store).copied().unwrap_or(0)
     }
 
-    /// The store applies nothing from now on, or goes on.
-    pub(crate) fn hold_applier(&mut self, store: StoreId, held: bool) {
+    /// Pauses or resumes the applying of committed entries on a store.
+    pub(crate) fn hold_applier(&mut self, store: StoreId, is_paused: bool) {
         self.held_appliers.retain(|other| *other != store);
-        if held {
+        if is_paused {
             self.held_appliers.push(store);
             self.held_appliers.order();
         }
@@ -110,8 +110,8 @@ impl Machines {
         history.take_while(|(from, _)| *from <= at).last().map_or(0, |(_, off)| *off)
     }
 
-    /// Disks are as fast and clocks as right as they should be. Stalls and held appliers are the
-    /// cluster's to end, since what has waited goes on.
+    /// Ends all slow disks and skewed clocks. The cluster ends stalls and paused applying itself,
+    /// because it has to resume the work that has waited.
     pub(crate) fn restore(&mut self, now: Millis) {
         self.slow_disks.clear();
         for history in self.clocks.values_mut().filter(|history| is_off(history)) {
@@ -131,7 +131,7 @@ impl Machines {
         stalls.chain(appliers).chain(disks).chain(clocks).collect()
     }
 
-    /// What decides the future, as numbers; nothing where all is well.
+    /// Passes the active faults to `fold`, for the run's fingerprint.
     pub(crate) fn digest(&self, fold: &mut impl FnMut(u64)) {
         for (store, stall) in &self.stalls {
             [store.0, stall.since.0, stall.held.len() as u64].into_iter().for_each(&mut *fold);

@@ -80,20 +80,24 @@ impl Meters {
 pub(crate) fn percentiles<'a>(
     intervals: impl Iterator<Item = &'a Durations>,
 ) -> SortedMap<Timing, u64> {
-    let (mut merged, mut totals) = (Durations::new(), SortedMap::<Timing, u64>::new());
-    for (key, count) in intervals.flatten() {
-        *merged.entry(*key).or_default() += count;
-        *totals.entry(key.0).or_default() += count;
+    let mut merged = Durations::new();
+    let mut totals: SortedMap<Timing, u64> = SortedMap::new();
+    for (&(metric, ms), count) in intervals.flatten() {
+        *merged.entry((metric, ms)).or_default() += count;
+        *totals.entry(metric).or_default() += count;
     }
-    let (mut seen, mut found) = (SortedMap::<Timing, u64>::new(), SortedMap::new());
-    for ((timing, ms), count) in merged {
-        let so_far = seen.entry(timing).or_default();
+
+    // Durations are ascending, so the first one that reaches 99% of the total is the percentile.
+    let mut cumulative: SortedMap<Timing, u64> = SortedMap::new();
+    let mut percentiles = SortedMap::new();
+    for ((metric, ms), count) in merged {
+        let so_far = cumulative.entry(metric).or_default();
         *so_far += count;
-        if totals[&timing] * 99 <= *so_far * 100 {
-            found.entry(timing).or_insert(ms);
+        if *so_far * 100 >= totals[&metric] * 99 {
+            percentiles.entry(metric).or_insert(ms);
         }
     }
-    found
+    percentiles
 }
 
 #[cfg(test)]

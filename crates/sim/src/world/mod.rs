@@ -1,5 +1,6 @@
-//! What stores and PD run in: the clock with its queue of scheduled events, the network, the
-//! machines, and what is recorded of a run.
+//! The runtime of the simulation: the clock and its event queue, the network, the machines and
+//! their disks, and the records of a run. Start reading at `context.rs`, whose `Context` gives
+//! every handler access to all of these, then at `event_queue.rs`.
 
 pub(crate) mod context;
 pub(crate) mod event_queue;

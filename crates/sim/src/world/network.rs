@@ -1,6 +1,6 @@
-//! The network between stores: latency by zone, and the faults people put into it.
+//! The network between stores: latency by zone, and injected faults.
 //!
-//! A link is the way from one store to another. Messages on a link arrive in the order in which
+//! A link leads from one store to another. Messages on a link arrive in the order in which
 //! they were sent, as on a gRPC stream; snapshots travel beside it, on a connection of their own.
 
 use crate::base::sorted::{SortedMap, SortedSet};
@@ -24,7 +24,7 @@ pub(crate) const SNAPSHOT_MS_PER_MIB: u64 = 10;
 /// How long a connection over a dead link lives: TiKV's `grpc-keepalive-time` of 10 s and
 /// `grpc-keepalive-timeout` of 3 s.
 pub(crate) const KEEPALIVE: u64 = 13_000;
-/// How much later than it should a message arrives at most that others overtake.
+/// The longest extra delay of a reordered message.
 const REORDER_MS: u64 = 1_000;
 
 /// Messages that go together.
@@ -102,7 +102,7 @@ impl Body {
     }
 }
 
-/// What becomes of a message that is sent.
+/// The effect of the message faults on one message.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Delivery {
     pub(crate) is_dropped: bool,
@@ -204,16 +204,17 @@ impl Network {
         *last
     }
 
-    /// What becomes of a message sent now. Chance is drawn only where a message fault may match it.
+    /// Decides whether a message is dropped, duplicated or reordered. A random number is drawn only
+    /// for a fault that matches the message.
     pub(crate) fn delivery(&self, envelope: &Envelope, prng: &mut Prng) -> Delivery {
         let mut delivery = Delivery::default();
         if self.message_faults.is_empty() {
             return delivery;
         }
-        let way = (envelope.from.store.into(), envelope.to.store.into());
+        let link = (envelope.from.store.into(), envelope.to.store.into());
         let kind = envelope.body.kind();
-        for (message_faults, percent) in self.message_faults.get(&way).into_iter().flatten() {
-            if !message_faults.matches(kind, envelope.region) || *percent <= prng.between(0, 99) {
+        for (message_faults, percent) in self.message_faults.get(&link).into_iter().flatten() {
+            if !message_faults.matches(kind, envelope.region) || prng.between(0, 99) >= *percent {
                 continue;
             }
             match message_faults.message_fault {
@@ -232,29 +233,29 @@ impl Network {
 
     /// Messages on these links take longer by `ms`; 0 takes the delay away.
     pub(crate) fn delay(&mut self, links: &Links, ms: u64) {
-        for way in links.ways() {
+        for link in links.ways() {
             match ms {
-                0 => self.delay.remove(&way),
-                _ => self.delay.insert(way, ms),
+                0 => self.delay.remove(&link),
+                _ => self.delay.insert(link, ms),
             };
         }
     }
 
-    /// So many in a hundred messages on these links have message faults; 0 takes them away.
+    /// Applies a message fault to `percent` of the messages on these links; 0 removes it.
     pub(crate) fn set_message_faults(
         &mut self,
         links: &Links,
         message_faults: MessageFaults,
         percent: u64,
     ) {
-        for way in links.ways() {
-            let on_way = self.message_faults.entry(way).or_default();
+        for link in links.ways() {
+            let link_faults = self.message_faults.entry(link).or_default();
             match percent {
-                0 => on_way.remove(&message_faults),
-                _ => on_way.insert(message_faults, percent),
+                0 => link_faults.remove(&message_faults),
+                _ => link_faults.insert(message_faults, percent),
             };
         }
-        self.message_faults.retain(|_, on_way| !on_way.is_empty());
+        self.message_faults.retain(|_, link_faults| !link_faults.is_empty());
     }
 
     /// Takes every fault away from these links, or from all.
@@ -265,28 +266,30 @@ impl Network {
             self.message_faults.clear();
             return;
         };
-        for way in links.ways() {
-            self.cut.remove(&way);
-            self.delay.remove(&way);
-            self.message_faults.remove(&way);
+        for link in links.ways() {
+            self.cut.remove(&link);
+            self.delay.remove(&link);
+            self.message_faults.remove(&link);
         }
     }
 
-    /// Every fault on a link, by kind and then by ascending nodes. Where both directions have the
-    /// same it is one.
+    /// Every network fault, by kind and then by ascending nodes. A fault that is the same in both
+    /// directions is listed once.
     pub(crate) fn faults(&self) -> Vec<Fault> {
         let mut faults = Vec::new();
-        for way in &self.cut {
-            faults.extend(once(*way, |back| self.cut.contains(&back)).map(Fault::Cut));
+        for link in &self.cut {
+            faults.extend(once(*link, |back| self.cut.contains(&back)).map(Fault::Cut));
         }
-        for (way, ms) in &self.delay {
-            let links = once(*way, |back| self.delay.get(&back) == Some(ms));
+        for (link, ms) in &self.delay {
+            let links = once(*link, |back| self.delay.get(&back) == Some(ms));
             faults.extend(links.map(|links| Fault::Delay(links, *ms)));
         }
-        for (way, on_way) in &self.message_faults {
-            for (message_faults, percent) in on_way {
-                let links = once(*way, |back| {
-                    self.message_faults.get(&back).and_then(|on_way| on_way.get(message_faults))
+        for (link, link_faults) in &self.message_faults {
+            for (message_faults, percent) in link_faults {
+                let links = once(*link, |back| {
+                    self.message_faults
+                        .get(&back)
+                        .and_then(|link_faults| link_faults.get(message_faults))
                         == Some(percent)
                 });
                 faults.extend(
@@ -297,21 +300,20 @@ impl Network {
         faults
     }
 
-    /// Every fault as numbers, for the fingerprint; nothing where there is none.
+    /// Passes every network fault to `fold`, for the run's fingerprint. High bits tag the values of
+    /// message faults, so that they differ from delays.
     pub(crate) fn digest(&self, fold: &mut impl FnMut(u64)) {
-        let mut way = |(from, to): &Way, value| {
+        let mut fold_link = |(from, to): &Way, value| {
             [number(*from), number(*to), value].into_iter().for_each(&mut *fold);
         };
-        self.cut.iter().for_each(|on| way(on, u64::MAX));
-        self.delay.iter().for_each(|(on, ms)| way(on, *ms));
-        for (on, message_faults) in &self.message_faults {
-            for (message_faults, percent) in message_faults {
-                let kind = message_faults.kind.map_or(0, |kind| kind as u64 + 1);
-                way(
-                    on,
-                    1 << 32 | (message_faults.message_fault as u64) << 16 | kind << 8 | percent,
-                );
-                way(on, 1 << 33 | message_faults.region.map_or(0, |region| region.0 + 1));
+        self.cut.iter().for_each(|link| fold_link(link, u64::MAX));
+        self.delay.iter().for_each(|(link, ms)| fold_link(link, *ms));
+        for (link, link_faults) in &self.message_faults {
+            for (fault, percent) in link_faults {
+                let effect = fault.message_fault as u64;
+                let kind = fault.kind.map_or(0, |kind| kind as u64 + 1);
+                fold_link(link, 1 << 32 | effect << 16 | kind << 8 | percent);
+                fold_link(link, 1 << 33 | fault.region.map_or(0, |region| region.0 + 1));
             }
         }
     }
@@ -324,8 +326,8 @@ fn number(node: Node) -> u64 {
     }
 }
 
-/// The links of one way, or of both where the way back has the same; then the higher way is no
-/// line of its own.
+/// The links under which a fault is listed. If the opposite link has the same fault, the two are
+/// listed together, and the one that starts at the higher node gives `None`.
 fn once((from, to): Way, has_same: impl Fn(Way) -> bool) -> Option<Links> {
     let both_ways = has_same((to, from));
     (!both_ways || from < to).then(|| Links { from: vec![from], to: vec![to], both_ways })

@@ -77,7 +77,8 @@ impl TrafficLog {
     /// Notes a message between peers, unless it is raftstore's own housekeeping.
     pub(crate) fn note_raft(&mut self, sent_at: Millis, arrives_at: Millis, envelope: &Envelope) {
         let Some(content) = content(&envelope.body) else { return };
-        let (from, to) = (envelope.from.store.into(), envelope.to.store.into());
+        let from = envelope.from.store.into();
+        let to = envelope.to.store.into();
         self.push(Message {
             from,
             to,
@@ -121,6 +122,7 @@ impl TrafficLog {
     }
 }
 
+/// Classifies a message between peers for display; `None` for raftstore's own messages.
 #[expect(clippy::wildcard_enum_match_arm, reason = "the other kinds are no messages of raft-rs")]
 fn content(body: &Body) -> Option<Content> {
     let (Body::Raft(message) | Body::Snapshot(message, ..)) = body else { return None };

@@ -1,60 +1,69 @@
-//! The cluster of a rehearsal: the real stores, and for each class of Regions and each order of
-//! their logs one Region that stands for them.
+//! Builds the cluster in which a recovery is simulated. It has the real stores, and one
+//! *representative* Region for each class of real Regions (those with the same kinds of peers) and
+//! each log order (which replica is ahead of which).
 
 use std::collections::BTreeMap;
 
 use sim::region::{Key, Peer, PeerRole, Region, RegionEpoch};
 use sim::setup::{RegionSetup, StoreSetup, TableSetup};
 use sim::sorted::{SortedMap, SortedSet};
-use sim::store::{Engine, StoreMeta, StoreState, StoreStatus};
+use sim::store::Engine;
 use sim::{PeerId, RegionId, Setup, StoreId, TableId};
 
 use super::class::{Class, KnownStores};
 use super::order::Order;
+use crate::setup::{OfflinePolicy, store_setup};
 use cluster_files::Snapshot;
 
-/// A Region that stands for others of its class, with its logs in one order.
+/// A simulated Region that stands for all real Regions of one class, in one log order.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Representative<'a> {
     pub(super) class: &'a Class,
     pub(super) order: &'a Order,
-    /// The members of one of those Regions, in the places of the class.
+    /// The peers of one of those Regions, in the order of the class.
     pub(super) members: &'a [Peer],
 }
 
 impl Representative<'_> {
-    /// The place of the member on a store.
+    /// The index of the peer on a store.
     pub(super) fn place(&self, store: StoreId) -> Option<usize> {
         self.members.iter().position(|member| member.store == store)
     }
 }
 
-/// The cluster in which all of them are, with the Region of each.
+/// Returns the cluster's setup, and the ID of each representative's Region in it. `None` without a
+/// TiKV store.
 pub(super) fn setup(
     snapshot: &Snapshot,
     stores: &KnownStores,
     representatives: &[Representative<'_>],
 ) -> Option<(Setup, Vec<RegionId>)> {
     let is_tikv = |id: &StoreId| stores.engine(*id) == Engine::TiKv;
-    let tikv = || snapshot.stores.keys().copied().filter(is_tikv);
-    let home = tikv().find(|store| stores.lives(*store)).or(tikv().next())?;
-    let mut regions = Regions { home, covered: Key::default(), last_id: 0, all: Vec::new() };
-    let mut by_table: BTreeMap<u64, Vec<usize>> = BTreeMap::new();
-    for (at, one) in representatives.iter().enumerate() {
-        by_table.entry(one.class.tiflash_replicas).or_default().push(at);
+    let tikv_stores = || snapshot.stores.keys().copied().filter(is_tikv);
+    let filler_store = tikv_stores().find(|store| stores.lives(*store)).or(tikv_stores().next())?;
+    let mut regions =
+        Regions { home: filler_store, covered: Key::default(), last_id: 0, all: Vec::new() };
+
+    // Representatives that want the same number of TiFlash replicas share a table.
+    let mut by_replica_count: BTreeMap<u64, Vec<usize>> = BTreeMap::new();
+    for (index, representative) in representatives.iter().enumerate() {
+        by_replica_count.entry(representative.class.tiflash_replicas).or_default().push(index);
     }
+
+    // Each gets one row of its table. Filler Regions cover the keys between the tables.
     let mut ids = vec![RegionId(0); representatives.len()];
     let mut tables = Vec::new();
-    for (id, (tiflash_replicas, members)) in (1..).map(TableId).zip(by_table) {
-        let (name, available) = (format!("test.t{id}"), 0 < tiflash_replicas);
-        tables.push(TableSetup { id, name, tiflash_replicas, available });
+    for (id, (tiflash_replicas, indexes)) in (1..).map(TableId).zip(by_replica_count) {
+        let name = format!("test.t{id}");
+        tables.push(TableSetup { id, name, tiflash_replicas, available: tiflash_replicas > 0 });
         regions.fill(Key::record_prefix(id));
-        for (row, at) in (1..).zip(members) {
-            ids[at] = regions.add(representatives[at], Key::record(id, row), stores);
+        for (row, index) in (1..).zip(indexes) {
+            ids[index] = regions.add(representatives[index], Key::record(id, row), stores);
         }
         regions.fill(Key::table_prefix(TableId(id.0 + 1)));
     }
     regions.fill(Key::default());
+
     let setup = Setup {
         stores: snapshot.stores.keys().map(|id| store(snapshot, stores, *id)).collect(),
         regions: regions.all,
@@ -66,21 +75,15 @@ pub(super) fn setup(
 }
 
 fn store(snapshot: &Snapshot, stores: &KnownStores, id: StoreId) -> StoreSetup {
-    let store = &snapshot.stores[&id];
-    let address = StoreMeta::usual_address(id, store.meta.engine);
-    // One that is being taken offline is taken for Up: `store cancel-delete` comes before a
-    // recovery, since PD may mark the store as Tombstone afterwards while it still has replicas.
-    let state = match store.status {
-        Some(StoreStatus::Tombstone) => StoreState::Tombstone,
-        _ => StoreState::Up,
-    };
-    let meta = StoreMeta { address, ..store.meta.clone() };
-    StoreSetup { meta, state, running: stores.lives(id), heartbeat_phase_ms: None }
+    // Offline stores count as Up: `store cancel-delete` comes before a recovery, since PD may
+    // otherwise mark them as Tombstone while they still have replicas.
+    let setup = store_setup(&snapshot.stores[&id], OfflinePolicy::CancelDelete);
+    StoreSetup { running: stores.lives(id), ..setup }
 }
 
-/// Regions one after the other, so that no key is without one: the recovery would create it.
+/// Appends Regions in key order, without gaps: the recovery would fill a gap with a new Region.
 struct Regions {
-    /// The store of the Regions between those that matter.
+    /// The store of the filler Regions, which lie between the representatives.
     home: StoreId,
     covered: Key,
     last_id: u64,
@@ -93,28 +96,50 @@ impl Regions {
         self.last_id
     }
 
+    /// Appends a Region with a single voter that only covers the keys up to `end`.
     fn fill(&mut self, end: Key) {
         let peer = Peer { id: PeerId(self.next_id()), store: self.home, role: PeerRole::Voter };
         self.push(vec![peer], end, SortedMap::new());
     }
 
-    fn add(&mut self, one: Representative<'_>, end: Key, stores: &KnownStores) -> RegionId {
-        let mut peers = one.members.to_vec();
-        for is_tiflash in [one.order.tiflash_first, !one.order.tiflash_first] {
-            let is_next =
-                |peer: &&mut Peer| (stores.engine(peer.store) == Engine::TiFlash) == is_tiflash;
-            peers.iter_mut().filter(is_next).for_each(|peer| peer.id = PeerId(self.next_id()));
+    /// Appends the Region of a representative, ending at `end`.
+    fn add(
+        &mut self,
+        representative: Representative<'_>,
+        end: Key,
+        stores: &KnownStores,
+    ) -> RegionId {
+        let Representative { members, order, .. } = representative;
+
+        // IDs matter: PD removes the orphan peer with the lowest ID first, and may stop there.
+        let engines = if order.tiflash_first {
+            [Engine::TiFlash, Engine::TiKv]
+        } else {
+            [Engine::TiKv, Engine::TiFlash]
+        };
+        let mut peers = members.to_vec();
+        for engine in engines {
+            for peer in &mut peers {
+                if stores.engine(peer.store) == engine {
+                    peer.id = PeerId(self.next_id());
+                }
+            }
         }
-        let writes = one.members.iter().enumerate().map(|(place, member)| {
-            let writes = match stores.lives(member.store) {
-                true => one.order.writes(place),
-                false => one.order.writes_on_failed(),
-            };
-            (member.store, writes)
-        });
-        self.push(peers, end, SortedMap::from_iter(writes.filter(|(_, writes)| 0 < *writes)))
+
+        // Assume the worst case: the failed stores have the newest writes.
+        let mut writes_ahead = SortedMap::new();
+        for (index, peer) in peers.iter().enumerate() {
+            let is_alive = stores.lives(peer.store);
+            let writes = if is_alive { order.writes(index) } else { order.writes_on_failed() };
+            if writes > 0 {
+                writes_ahead.insert(peer.store, writes);
+            }
+        }
+        self.push(peers, end, writes_ahead)
     }
 
+    /// Appends a Region from the previous one's end to `end`. `ahead` says how many extra writes
+    /// each store's replica has.
     fn push(&mut self, peers: Vec<Peer>, end: Key, ahead: SortedMap<StoreId, u64>) -> RegionId {
         let id = RegionId(self.next_id());
         let start = std::mem::replace(&mut self.covered, end.clone());

@@ -1,4 +1,5 @@
-//! Which Regions fare alike in a recovery.
+//! Groups Regions into *classes*. A recovery treats Regions alike whose peers have the same
+//! engines, roles and availability, so only one Region of each class has to be simulated.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,10 +10,10 @@ use sim::store::{Engine, StoreStatus};
 
 use cluster_files::Snapshot;
 
-/// What can be expected of a store.
+/// Whether a store takes part in the recovery, or why not.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Availability {
-    /// It is alive, or is said to come back: it is dead, and the command does not name it.
+    /// It is alive, or assumed to come back: it is dead, but the command does not name it.
     Alive,
     /// The command gives it up.
     GivenUp,
@@ -27,22 +28,20 @@ pub(super) enum Availability {
 pub(super) struct KnownStores(BTreeMap<StoreId, (Engine, Availability)>);
 
 impl KnownStores {
+    /// The snapshot's stores as they are when the command names the stores `failed`.
     pub(super) fn of(snapshot: &Snapshot, failed: &BTreeSet<StoreId>) -> KnownStores {
-        let availability = |id: &StoreId, status| match status {
-            _ if failed.contains(id) => Availability::GivenUp,
-            Some(StoreStatus::Tombstone) => Availability::Tombstone,
-            Some(
-                StoreStatus::Up
-                | StoreStatus::Offline
-                | StoreStatus::Disconnected
-                | StoreStatus::Down,
-            )
-            | None => Availability::Alive,
-        };
-        let stores = snapshot.stores.iter();
-        KnownStores(
-            stores.map(|(id, s)| (*id, (s.meta.engine, availability(id, s.status)))).collect(),
-        )
+        let mut stores = BTreeMap::new();
+        for (id, store) in &snapshot.stores {
+            let availability = if failed.contains(id) {
+                Availability::GivenUp
+            } else if store.status == Some(StoreStatus::Tombstone) {
+                Availability::Tombstone
+            } else {
+                Availability::Alive
+            };
+            stores.insert(*id, (store.meta.engine, availability));
+        }
+        KnownStores(stores)
     }
 
     pub(super) fn availability(&self, store: StoreId) -> Availability {
@@ -53,30 +52,30 @@ impl KnownStores {
         self.availability(store) == Availability::Alive
     }
 
-    /// How many stores of this kind are alive.
+    /// How many stores of this engine are alive.
     pub(super) fn alive(&self, engine: Engine) -> u64 {
         self.0.values().filter(|store| **store == (engine, Availability::Alive)).count() as u64
     }
 
-    /// What it is; TiKV if PD has no record of it.
+    /// The store's engine; TiKV if PD has no record of it.
     pub(super) fn engine(&self, store: StoreId) -> Engine {
         self.0.get(&store).map_or(Engine::TiKv, |(engine, _)| *engine)
     }
 }
 
-/// What decides how a Region fares, besides the logs of its replicas.
+/// Everything that decides a Region's outcome in a recovery, except the logs of its replicas.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Class {
-    /// What each member is. Regions of one class have the same in the same places: first those on
-    /// TiFlash by their ids, and then those on TiKV, sorted. Of several learners that are gone, PD
-    /// keeps the first. PD: `fit.go:newFitWorker`.
+    /// The kind of each peer, in a canonical order: first the TiFlash peers by ID, then the TiKV
+    /// peers by kind. The IDs matter because PD keeps the first of several dead learners. PD:
+    /// `fit.go:newFitWorker`.
     members: Vec<(Engine, PeerRole, Availability)>,
-    /// How many TiFlash replicas its table shall have; as many as it has, if that was not given.
+    /// How many TiFlash replicas its table asks for; as many as the Region has, if that is unknown.
     pub(super) tiflash_replicas: u64,
 }
 
 impl Class {
-    /// The class of a Region, and its members in the places that they have there.
+    /// Returns the class of a Region, and the Region's peers in the order of the class.
     pub(super) fn of(
         region: &Region,
         snapshot: &Snapshot,
@@ -85,31 +84,38 @@ impl Class {
         let kind =
             |peer: &Peer| (stores.engine(peer.store), peer.role, stores.availability(peer.store));
         let mut peers = region.peers.clone();
+        // `None` sorts first, so the TiFlash peers lead, by ID alone.
         peers.order_by_key(|peer| match kind(peer) {
             tikv @ (Engine::TiKv, ..) => (Some(tikv), peer.id),
             (Engine::TiFlash, ..) => (None, peer.id),
         });
-        let members: Vec<_> = peers.iter().map(kind).collect();
-        let wanted =
-            snapshot.table_of(&region.start).and_then(|id| snapshot.tiflash_replicas.get(&id));
-        let is_tiflash = |(engine, ..): &&(Engine, _, _)| *engine == Engine::TiFlash;
-        let found = || members.iter().filter(is_tiflash).count() as u64;
-        let tiflash_replicas = wanted.copied().unwrap_or_else(found);
-        (Class { members, tiflash_replicas }, peers)
+        let peer_kinds: Vec<_> = peers.iter().map(kind).collect();
+
+        let table = snapshot.table_of(&region.start);
+        let tiflash_replicas = match table.and_then(|id| snapshot.tiflash_replicas.get(&id)) {
+            Some(configured) => *configured,
+            None => {
+                peer_kinds.iter().filter(|(engine, ..)| *engine == Engine::TiFlash).count() as u64
+            }
+        };
+        (Class { members: peer_kinds, tiflash_replicas }, peers)
     }
 
-    /// Whether there can be such a Region: one has a voter, none of them on TiFlash.
+    /// Whether such a Region can exist: it needs a voter, and TiFlash has only learners.
     pub(super) fn can_be(&self) -> bool {
         let votes = |role| role != PeerRole::Learner;
         self.members.iter().any(|(_, role, _)| votes(*role))
-            && self.members.iter().all(|(e, role, _)| *e == Engine::TiKv || !votes(*role))
+            && self.members.iter().all(|(engine, role, _)| *engine == Engine::TiKv || !votes(*role))
     }
 
-    /// The places of the living replicas on stores of this kind.
+    /// The indexes of the peers on live stores of this engine.
     pub(super) fn living(&self, engine: Engine) -> Vec<usize> {
-        let lives = |(_, member): &(usize, &(Engine, PeerRole, Availability))| {
-            (member.0, member.2) == (engine, Availability::Alive)
-        };
-        self.members.iter().enumerate().filter(lives).map(|(place, _)| place).collect()
+        let mut indexes = Vec::new();
+        for (index, &(peer_engine, _, availability)) in self.members.iter().enumerate() {
+            if peer_engine == engine && availability == Availability::Alive {
+                indexes.push(index);
+            }
+        }
+        indexes
     }
 }

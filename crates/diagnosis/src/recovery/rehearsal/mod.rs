@@ -1,13 +1,16 @@
-//! What a recovery does to Regions whose logs nobody knows: it is simulated with every order in
-//! which they can stand.
+//! Predicts the effect of an unsafe recovery by simulating it. The Raft logs of a real cluster are
+//! mostly unknown, so every relevant *log order* (which replica is ahead of which) is tried.
 //!
-//! Regions with the same members, dead and alive, fare alike. So one simulated cluster with the
-//! real stores holds a Region for each such class and each order,
-//! and one recovery answers for all of them. [`Rehearsal::outlook`] tells what happened to those
-//! that stand for a real Region: in all runs, in some, or in none.
+//! Regions whose peers have the same roles, engines and availability form a *class*, and a recovery
+//! treats them alike. One simulated cluster with the real stores holds one *representative* Region
+//! for each class and log order, so one recovery answers for all real Regions. Start at
+//! [`simulate_recovery`]; [`RecoverySimulation::forecast_region`] then says for a real Region
+//! whether something happens in
+//! all log orders, in some, or in none.
 //!
-//! It takes the members for what PD knows, and PD's own placement rule for the only one besides
-//! those of TiFlash. Where that is not so, [`Forecast`](crate::Forecast) does not use its answer.
+//! The simulation assumes that PD's view of the peers is current, and that PD's default rule is the
+//! only placement rule besides TiFlash's. [`Forecast`](crate::Forecast) does not use the answer
+//! where that is not so.
 
 mod cast;
 mod class;
@@ -30,20 +33,19 @@ use sim::health::quorum::{self, Standing};
 
 pub use playthrough::TiflashRepair;
 
-/// The most Regions of a simulated cluster. Where classes are left out, they have the fewest
-/// Regions.
+/// The size limit of the simulated cluster. The classes with the most real Regions get in first.
 const MOST_REGIONS: usize = 1_000;
 
-/// A recovery on one release, simulated.
+/// The result of simulating an unsafe recovery on one release.
 #[derive(Clone, Debug)]
 pub struct Rehearsal {
     pub release: Release,
     /// Whether the whole recovery fails. Then Regions stay without a leader.
     pub fails: Chance,
-    /// How long it takes, in seconds: until it has finished or failed.
+    /// The seconds until the recovery has finished or failed.
     pub takes_s: u64,
     stores: KnownStores,
-    /// What happened to the Regions of each class, by the order of their logs.
+    /// For each class, the outcome of its representative in each log order.
     classes: BTreeMap<Class, Vec<(Order, RegionOutcome)>>,
 }
 
@@ -56,21 +58,21 @@ pub enum Chance {
     Always,
 }
 
-/// What something takes to happen.
+/// The condition under which a [`Chance::Sometimes`] comes true.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Condition {
     /// The failed stores had writes that no living TiKV store had received.
     FailedStoresAhead,
     /// The log on one of these TiFlash stores was ahead of all living TiKV stores.
     TiflashAhead(Vec<StoreId>),
-    /// PD does not happen to balance the Region before, and to move the replica that is in the way.
+    /// PD's balancing does not happen to move the blocking replica beforehand.
     NotMoved,
-    /// Something else about the logs.
+    /// Some other property of the Raft logs.
     Logs,
 }
 
-/// What happens to a Region. Where the whole recovery [fails](Rehearsal::fails) only sometimes,
-/// this is what happens if it does not.
+/// The predicted effect of the recovery on one Region. If the whole recovery
+/// [fails](Rehearsal::fails) only sometimes, this describes the case in which it finishes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outlook {
     /// The last acknowledged writes are lost.
@@ -79,14 +81,14 @@ pub struct Outlook {
     pub emptied: Chance,
     /// It has no leader afterwards.
     pub unavailable: Chance,
-    /// The stores that can become its leader by force, ascending.
+    /// The stores on which it may get its force leader, ascending.
     pub leaders: Vec<StoreId>,
-    /// It keeps a member on a dead store for good, although there are stores for another, and the
-    /// number of TiFlash replicas was set to 0 and at once again.
+    /// It keeps a peer on a dead store for good, although stores are available to replace it, and
+    /// even after the TiFlash replica count is set to 0 and at once back.
     pub left: Chance,
-    /// Its TiFlash replicas do not come back when their number is set to 0 and at once again.
+    /// Its TiFlash replicas do not come back when their count is set to 0 and at once back.
     pub tiflash_stuck: Chance,
-    /// What brings them back in any case.
+    /// The repair that brings its TiFlash replicas back in every log order.
     pub tiflash_repair: TiflashRepair,
 }
 
@@ -98,84 +100,101 @@ pub fn rehearse(
     release: Release,
 ) -> Option<Rehearsal> {
     let stores = KnownStores::of(snapshot, failed);
-    let cast = Cast::of(snapshot, &stores);
-    let all = cast.representatives(|_| true);
-    let run =
-        |cast: &[Representative<'_>]| Playthrough::run(snapshot, &stores, failed, cast, release);
-    let mut course = run(&all)?;
-    let mut fails = if course.finished { Chance::Never } else { Chance::Always };
-    let mut played = all;
-    // A TiFlash replica that is ahead can make the whole recovery fail (tikv#18197).
-    let calm = cast.representatives(|order| order.tiflash_ahead.is_empty());
-    if !course.finished && calm.len() < played.len() {
-        let other = run(&calm)?;
-        if other.finished {
-            fails = Chance::Sometimes(Condition::TiflashAhead(ahead(&played)));
+    let region_classes = Cast::of(snapshot, &stores);
+    let simulate = |representatives: &[Representative<'_>]| {
+        Playthrough::run(snapshot, &stores, failed, representatives, release)
+    };
+    let mut representatives = region_classes.representatives(|_| true);
+    let mut run = simulate(&representatives)?;
+    let mut fails = if run.finished { Chance::Never } else { Chance::Always };
+
+    // A TiFlash replica that is ahead can make the whole recovery fail (tikv#18197). To see whether
+    // that was the cause, run again without those log orders.
+    let none_ahead = region_classes.representatives(|order| order.tiflash_ahead.is_empty());
+    if !run.finished && none_ahead.len() < representatives.len() {
+        run = simulate(&none_ahead)?;
+        if run.finished {
+            fails = Chance::Sometimes(Condition::TiflashAhead(ahead(&representatives)));
         }
-        (course, played) = (other, calm);
+        representatives = none_ahead;
     }
+
     let mut classes: BTreeMap<Class, Vec<(Order, RegionOutcome)>> = BTreeMap::new();
-    for (one, outcome) in played.into_iter().zip(course.outcomes) {
-        classes.entry(one.class.clone()).or_default().push((one.order.clone(), outcome));
+    for (Representative { class, order, .. }, outcome) in
+        representatives.into_iter().zip(run.outcomes)
+    {
+        classes.entry(class.clone()).or_default().push((order.clone(), outcome));
     }
-    let takes_s = course.took_ms.div_ceil(sim::ids::SECOND);
+    let takes_s = run.took_ms.div_ceil(sim::ids::SECOND);
     Some(Rehearsal { release, fails, takes_s, stores, classes })
 }
 
-/// The living TiFlash stores of Regions that have lost their majority, ascending.
-fn ahead(played: &[Representative<'_>]) -> Vec<StoreId> {
-    let ahead = |one: &Representative<'_>| {
-        let places = one.order.tiflash_ahead.iter();
-        places.map(|place| one.members[*place].store).collect::<Vec<_>>()
-    };
-    let stores: BTreeSet<StoreId> = played.iter().flat_map(ahead).collect();
+/// The TiFlash stores whose log is ahead of TiKV's in any of the representatives, ascending.
+fn ahead(representatives: &[Representative<'_>]) -> Vec<StoreId> {
+    let mut stores = BTreeSet::new();
+    for representative in representatives {
+        for &index in &representative.order.tiflash_ahead {
+            stores.insert(representative.members[index].store);
+        }
+    }
     stores.into_iter().collect()
 }
 
-/// The classes of the Regions that a recovery concerns.
-struct Cast(Vec<(Class, Vec<Peer>, Vec<Order>)>);
+/// The classes to simulate, each with the peers of one of its Regions and the log orders to try.
+struct Cast {
+    classes: Vec<(Class, Vec<Peer>, Vec<Order>)>,
+}
 
 impl Cast {
+    /// Groups the Regions that have a peer on a dead store, and keeps as many of the classes as fit
+    /// into the simulated cluster.
     fn of(snapshot: &Snapshot, stores: &KnownStores) -> Cast {
-        let mut classes: BTreeMap<Class, (usize, &Region, Vec<Peer>)> = BTreeMap::new();
+        // Count the Regions of each class, and keep the first as its example.
+        let mut examples: BTreeMap<Class, (usize, &Region, Vec<Peer>)> = BTreeMap::new();
         for region in &snapshot.regions {
             if region.peers.iter().all(|peer| stores.lives(peer.store)) {
                 continue;
             }
-            let (class, members) = Class::of(region, snapshot, stores);
-            classes.entry(class).or_insert((0, region, members)).0 += 1;
+            let (class, peers) = Class::of(region, snapshot, stores);
+            let (count, ..) = examples.entry(class).or_insert((0, region, peers));
+            *count += 1;
         }
-        let mut classes: Vec<_> = classes.into_iter().collect();
-        classes.order_by_key(|(_, (regions, ..))| std::cmp::Reverse(*regions));
-        let (mut cast, mut left) = (Vec::new(), MOST_REGIONS);
-        for (class, (_, region, members)) in classes {
-            let (standing, _) = quorum::standing(region, |store| !stores.lives(store));
-            let orders = match standing {
+        let mut largest_first: Vec<_> = examples.into_iter().collect();
+        largest_first.order_by_key(|(_, (count, ..))| std::cmp::Reverse(*count));
+
+        // Each log order takes one simulated Region. Logs matter only without a majority.
+        let mut classes = Vec::new();
+        let mut regions_left = MOST_REGIONS;
+        for (class, (_, region, peers)) in largest_first {
+            let (quorum_state, _) = quorum::standing(region, |store| !stores.lives(store));
+            let orders = match quorum_state {
                 Standing::Untouched | Standing::Degraded => Some(vec![Order::default()]),
                 Standing::MajorityLost | Standing::AllVotersLost => Order::all(&class),
             };
-            let orders = orders.filter(|orders| class.can_be() && orders.len() <= left);
-            if let Some(orders) = orders {
-                left -= orders.len();
-                cast.push((class, members, orders));
+            let Some(orders) = orders else { continue };
+            if class.can_be() && orders.len() <= regions_left {
+                regions_left -= orders.len();
+                classes.push((class, peers, orders));
             }
         }
-        Cast(cast)
+        Cast { classes }
     }
 
-    fn representatives(&self, takes: impl Fn(&Order) -> bool) -> Vec<Representative<'_>> {
-        let mut all = Vec::new();
-        for (class, members, orders) in &self.0 {
-            let orders = orders.iter().filter(|order| takes(order));
-            all.extend(orders.map(|order| Representative { class, order, members }));
+    /// One representative for each class and each of its log orders that `is_wanted` accepts.
+    fn representatives(&self, is_wanted: impl Fn(&Order) -> bool) -> Vec<Representative<'_>> {
+        let mut representatives = Vec::new();
+        for (class, peers, orders) in &self.classes {
+            for order in orders.iter().filter(|order| is_wanted(order)) {
+                representatives.push(Representative { class, order, members: peers });
+            }
         }
-        all
+        representatives
     }
 }
 
 impl Rehearsal {
-    /// What happens to a Region of the snapshot; `None` if it is of a kind that was not simulated,
-    /// or the recovery fails in any case. Known logs narrow it down.
+    /// The forecast for a Region of the snapshot. `None` if its class was not simulated, or the
+    /// recovery always fails.
     pub fn outlook(&self, snapshot: &Snapshot, region: &Region) -> Option<Outlook> {
         if self.fails == Chance::Always {
             return None;
@@ -183,24 +202,29 @@ impl Rehearsal {
         if region.peers.iter().all(|peer| self.stores.lives(peer.store)) {
             return Some(Outlook::untouched());
         }
-        let (class, members) = Class::of(region, snapshot, &self.stores);
-        let runs = self.classes.get(&class)?;
-        let log = |peer: &Peer| snapshot.logs.get(&(region.id, peer.store)).copied();
-        let logs: Vec<_> = members.iter().map(log).collect();
-        let choice = self.release.knobs().leader_choice;
-        let is_possible =
-            |(order, _): &&(Order, RegionOutcome)| order.is_possible(&class, &logs, choice);
-        let possible: Vec<&(Order, RegionOutcome)> = runs.iter().filter(is_possible).collect();
-        // Logs that contradict each other tell nothing.
-        let runs = if possible.is_empty() { runs.iter().collect() } else { possible };
+        let (class, peers) = Class::of(region, snapshot, &self.stores);
+        let all_runs = self.classes.get(&class)?;
+
+        // Log positions in the snapshot rule out some log orders.
+        let known_log = |peer: &Peer| snapshot.logs.get(&(region.id, peer.store)).copied();
+        let known_logs: Vec<_> = peers.iter().map(known_log).collect();
+        let leader_choice = self.release.knobs().leader_choice;
+        let possible_runs: Vec<_> = all_runs
+            .iter()
+            .filter(|(order, _)| order.is_possible(&class, &known_logs, leader_choice))
+            .collect();
+        // If they rule out all, they contradict each other and are ignored.
+        let runs = if possible_runs.is_empty() { all_runs.iter().collect() } else { possible_runs };
+
         let tiflash_stores = self.stores.alive(Engine::TiFlash) as usize;
-        Some(Outlook::of(&Runs { class: &class, members: &members, tiflash_stores, runs }))
+        Some(Outlook::of(&Runs { class: &class, members: &peers, tiflash_stores, runs }))
     }
 }
 
-/// The runs that tell of a Region.
+/// The simulated outcomes that apply to one real Region, one for each possible log order.
 struct Runs<'a> {
     class: &'a Class,
+    /// The real Region's peers, in the order of its class.
     members: &'a [Peer],
     /// How many TiFlash stores are alive.
     tiflash_stores: usize,
@@ -208,6 +232,7 @@ struct Runs<'a> {
 }
 
 impl Runs<'_> {
+    /// Whether `happens` holds in none of the runs, in some, or in all.
     fn chance(&self, happens: impl Fn(&RegionOutcome) -> bool) -> Chance {
         let times = self.runs.iter().filter(|(_, outcome)| happens(outcome)).count();
         match times {
@@ -217,8 +242,10 @@ impl Runs<'_> {
         }
     }
 
-    /// The same for what a destroyed TiFlash replica causes that is still a member. While there is
-    /// another living TiFlash store, PD may move it there.
+    /// Like [`RegionRuns::chance`], for harm caused by a destroyed TiFlash replica that is still a
+    /// peer
+    /// of the Region. Such harm is never certain while PD can move the replica to another live
+    /// TiFlash store.
     fn chance_unless_moved(&self, happens: impl Fn(&RegionOutcome) -> bool) -> Chance {
         let has_room = self.class.living(Engine::TiFlash).len() < self.tiflash_stores;
         match self.chance(happens) {
@@ -227,27 +254,30 @@ impl Runs<'_> {
         }
     }
 
-    /// The smallest set of TiFlash stores without which it does not happen: one of them is ahead.
+    /// Explains an outcome of only some runs: finds the smallest set of TiFlash stores such that
+    /// one of them is ahead in every run in which it `happens`.
     fn condition(&self, happens: impl Fn(&RegionOutcome) -> bool) -> Condition {
-        let tiflash = self.class.living(Engine::TiFlash);
-        let mut sets: Vec<usize> = (1..1 << tiflash.len()).collect();
-        sets.order_by_key(|set| set.count_ones());
-        let places = |set: usize| {
-            let all = tiflash.iter().enumerate();
-            all.filter(move |(at, _)| set >> at & 1 == 1).map(|(_, place)| *place)
-        };
-        let explains = |set: &usize| {
-            let is_ahead = |order: &Order| places(*set).any(|p| order.tiflash_ahead.contains(&p));
-            self.runs.iter().all(|(order, outcome)| is_ahead(order) || !happens(outcome))
-        };
-        let set = sets.into_iter().find(explains);
-        let stores = |set| places(set).map(|place| self.members[place].store).collect();
-        set.map_or(Condition::Logs, |set| Condition::TiflashAhead(stores(set)))
+        // Every non-empty subset of the live TiFlash peers as a bit mask, the smallest first.
+        let tiflash_peers = self.class.living(Engine::TiFlash);
+        let mut masks: Vec<usize> = (1..1 << tiflash_peers.len()).collect();
+        masks.order_by_key(|mask| mask.count_ones());
+
+        for mask in masks {
+            let suspects = order::subset(&tiflash_peers, mask);
+            let is_suspect_ahead =
+                |order: &Order| suspects.iter().any(|index| order.tiflash_ahead.contains(index));
+            if self.runs.iter().all(|(order, outcome)| is_suspect_ahead(order) || !happens(outcome))
+            {
+                let stores = suspects.iter().map(|index| self.members[*index].store);
+                return Condition::TiflashAhead(stores.collect());
+            }
+        }
+        Condition::Logs
     }
 }
 
 impl Outlook {
-    /// That of a Region that the recovery does not concern.
+    /// The forecast for a Region without a peer on a dead store.
     fn untouched() -> Outlook {
         Outlook {
             writes_lost: Chance::Never,
@@ -260,17 +290,22 @@ impl Outlook {
         }
     }
 
+    /// Summarizes the outcomes of all possible log orders.
     fn of(runs: &Runs<'_>) -> Outlook {
         let outcomes = || runs.runs.iter().map(|(_, outcome)| outcome);
-        let forced = outcomes().filter_map(|outcome| outcome.forced);
-        let leaders: BTreeSet<StoreId> = forced.map(|place| runs.members[place].store).collect();
-        // The failed stores were ahead in each run. In truth they may not have been.
+        let force_leaders = outcomes().filter_map(|outcome| outcome.forced);
+        let leaders: BTreeSet<StoreId> =
+            force_leaders.map(|index| runs.members[index].store).collect();
+
+        // Every run assumes that the failed stores were ahead. In reality they may not have been,
+        // so a loss is never certain.
         let writes_lost = match runs.chance(|outcome| outcome.data == Data::LastWritesLost) {
             Chance::Never => Chance::Never,
             Chance::Sometimes(_) | Chance::Always => {
                 Chance::Sometimes(Condition::FailedStoresAhead)
             }
         };
+
         Outlook {
             writes_lost,
             emptied: runs.chance(|outcome| outcome.data == Data::Lost),
@@ -278,8 +313,11 @@ impl Outlook {
             leaders: leaders.into_iter().collect(),
             left: runs.chance_unless_moved(|outcome| outcome.left),
             tiflash_stuck: runs
-                .chance_unless_moved(|outcome| TiflashRepair::Reset < outcome.tiflash),
-            tiflash_repair: outcomes().map(|o| o.tiflash).max().unwrap_or(TiflashRepair::Nothing),
+                .chance_unless_moved(|outcome| outcome.tiflash > TiflashRepair::Reset),
+            tiflash_repair: outcomes()
+                .map(|outcome| outcome.tiflash)
+                .max()
+                .unwrap_or(TiflashRepair::Nothing),
         }
     }
 }

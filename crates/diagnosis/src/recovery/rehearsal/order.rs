@@ -1,9 +1,9 @@
-//! In which orders the logs of a Region's living replicas can stand.
+//! *Log orders*: which of a Region's live replicas has a newer Raft log than which.
 //!
-//! They are many, but only two things decide what a recovery does: which TiKV replica has the
-//! newest log, since that one becomes the leader by force, and which TiFlash replicas have a newer
-//! one still. Those cannot lead, and are destroyed first. PD:
-//! `unsafe_recovery_controller.go:{selectLeader, generateTombstoneTiFlashLearnerPlan}`.
+//! Only two things about the logs decide what a recovery does: which TiKV replica has the newest
+//! log, since that one becomes the force leader, and which TiFlash replicas have a newer one still.
+//! Those cannot lead, and are destroyed first.
+//! PD: `unsafe_recovery_controller.go:{selectLeader, generateTombstoneTiFlashLearnerPlan}`.
 
 use sim::release::LeaderChoice;
 use sim::store::Engine;
@@ -15,8 +15,8 @@ use cluster_files::LogPosition;
 /// of TiFlash have 56.
 const MOST: usize = 100;
 
-/// An order of the logs, by the places of the replicas in their [`Class`]. Those on failed stores
-/// are ahead of all: that is when most is lost.
+/// One log order. It refers to peers by their index in the Region's class. Replicas on failed
+/// stores are always ahead of all others, which is the worst case.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Order {
     /// The TiKV replica that is ahead of the other TiKV replicas; none if none is alive, or if it
@@ -24,78 +24,90 @@ pub(super) struct Order {
     pub(super) first: Option<usize>,
     /// The TiFlash replicas that are ahead of it.
     pub(super) tiflash_ahead: Vec<usize>,
-    /// Whether the TiFlash replicas have the lower ids. Of several members that are gone, PD
-    /// removes the one with the lowest first, and may stop there. PD:
-    /// `rule_checker.go:fixOrphanPeers`.
+    /// Whether the TiFlash peers have the lower IDs. Of several dead peers, PD removes the one with
+    /// the
+    /// lowest ID first, and may stop there. PD: `rule_checker.go:fixOrphanPeers`.
     pub(super) tiflash_first: bool,
 }
 
 impl Order {
-    /// Every order for a Region that has lost its majority; `None` if they are too many.
+    /// Every log order for a class of Regions without a majority; `None` if there are too many.
     pub(super) fn all(class: &Class) -> Option<Vec<Order>> {
-        let (tikv, tiflash) = (class.living(Engine::TiKv), class.living(Engine::TiFlash));
-        if tikv.is_empty() {
+        let tikv_peers = class.living(Engine::TiKv);
+        let tiflash_peers = class.living(Engine::TiFlash);
+        if tikv_peers.is_empty() {
             return Some(vec![Order::default()]);
         }
-        let subsets = 1_usize.checked_shl(tiflash.len() as u32)?;
-        if MOST < subsets.checked_mul(tikv.len())? {
+        let subset_count = 1_usize.checked_shl(tiflash_peers.len() as u32)?;
+        if subset_count.checked_mul(tikv_peers.len())? > MOST {
             return None;
         }
-        let subset = |bits: usize| -> Vec<usize> {
-            let places = tiflash.iter().enumerate();
-            places.filter(|(at, _)| bits >> at & 1 == 1).map(|(_, place)| *place).collect()
-        };
+
+        // Any TiKV peer may be the newest, and any subset of the TiFlash peers may be ahead of it.
         let mut orders = Vec::new();
-        for first in tikv {
-            for tiflash_ahead in (0..subsets).map(subset) {
-                if !tiflash_ahead.is_empty() {
-                    let (first, tiflash_ahead) = (Some(first), tiflash_ahead.clone());
-                    orders.push(Order { first, tiflash_ahead, tiflash_first: true });
+        for newest in tikv_peers {
+            for mask in 0..subset_count {
+                let tiflash_ahead = subset(&tiflash_peers, mask);
+                let order = Order { first: Some(newest), tiflash_ahead, tiflash_first: false };
+                // A peer that is ahead gets destroyed, and then the order of the IDs matters too.
+                if !order.tiflash_ahead.is_empty() {
+                    orders.push(Order { tiflash_first: true, ..order.clone() });
                 }
-                orders.push(Order { first: Some(first), tiflash_ahead, tiflash_first: false });
+                orders.push(order);
             }
         }
         Some(orders)
     }
 
-    /// How many writes a living replica has that the one furthest behind lacks.
-    pub(super) fn writes(&self, place: usize) -> u64 {
-        match self.first {
-            _ if self.tiflash_ahead.contains(&place) => 2,
-            Some(first) if first == place => 1,
-            Some(_) | None => 0,
+    /// How many more writes the live peer with this index has than the one furthest behind.
+    pub(super) fn writes(&self, index: usize) -> u64 {
+        if self.tiflash_ahead.contains(&index) {
+            2
+        } else if self.first == Some(index) {
+            1
+        } else {
+            0
         }
     }
 
-    /// How many writes the replicas on failed stores have that the one furthest behind lacks.
+    /// The same for the replicas on failed stores: more than any live peer has.
     pub(super) fn writes_on_failed(&self) -> u64 {
         if self.first.is_some() { 3 } else { 0 }
     }
 
-    /// Whether the logs can stand so, as far as their positions are known: of some replicas, by
-    /// place.
+    /// Whether this order agrees with the `known` log positions, which are indexed like the peers.
     pub(super) fn is_possible(
         &self,
         class: &Class,
         known: &[Option<LogPosition>],
         choice: LeaderChoice,
     ) -> bool {
-        let position = |place: usize| known[place].map(|position| compared(position, choice));
-        let Some(first) = self.first.and_then(position) else { return true };
-        let tikv = class.living(Engine::TiKv).into_iter().filter_map(position);
-        let mut tiflash = class.living(Engine::TiFlash).into_iter();
-        tikv.max() <= Some(first)
-            && tiflash.all(|place| {
-                position(place).is_none_or(|it| (first < it) == self.tiflash_ahead.contains(&place))
-            })
+        let freshness = |index: usize| known[index].map(|position| compared(position, choice));
+        // Without the position of the newest TiKV peer, there is nothing to compare with.
+        let Some(newest) = self.first.and_then(freshness) else { return true };
+
+        let mut tikv_logs = class.living(Engine::TiKv).into_iter().filter_map(freshness);
+        if tikv_logs.any(|log| log > newest) {
+            return false;
+        }
+        class.living(Engine::TiFlash).into_iter().all(|index| {
+            let should_be_ahead = self.tiflash_ahead.contains(&index);
+            freshness(index).is_none_or(|log| (log > newest) == should_be_ahead)
+        })
     }
 }
 
-/// What PD compares, the most important first. PD: `isRaftStale`.
+/// The `items` whose bit is set in `mask`.
+pub(super) fn subset(items: &[usize], mask: usize) -> Vec<usize> {
+    let selected = items.iter().enumerate().filter(|(bit, _)| mask >> bit & 1 == 1);
+    selected.map(|(_, item)| *item).collect()
+}
+
+/// The key by which PD compares Raft logs; a greater key is a newer log. PD: `isRaftStale`.
 fn compared(log: LogPosition, choice: LeaderChoice) -> (u64, u64, u64, u64) {
-    let reach = match choice {
+    let highest_index = match choice {
         LeaderChoice::Log => log.last_index,
         LeaderChoice::AppliedToo => log.last_index.max(log.applied),
     };
-    (log.term, reach, log.last_index, log.commit)
+    (log.term, highest_index, log.last_index, log.commit)
 }

@@ -1,4 +1,6 @@
-//! One recovery in the simulation, and what the operator does after it.
+//! Runs one unsafe recovery in the simulation, then the repairs that an operator would try, and
+//! records the outcome for each *representative*: a simulated Region that stands for many real
+//! ones.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,42 +18,42 @@ use super::cast::{self, Representative};
 use super::class::KnownStores;
 use cluster_files::Snapshot;
 
-/// Any will do: what chance decides is said of no Region.
+/// Any seed will do: no forecast reports anything that is random.
 const SEED: u64 = 16;
-/// After so long stores that do not answer are Disconnected, and PD knows who leads.
+/// After this time, stores that do not answer are Disconnected, and PD knows the leaders.
 const SETTLED_MS: u64 = 30 * SECOND;
-/// After so long PD does nothing more about a member: leaders report one as down after ten minutes.
+/// After this time, PD makes no more repairs: leaders report a peer as down after ten minutes.
 /// TiKV: `max-peer-down-duration`.
 const REPAIRED_MS: u64 = 12 * MINUTE;
 /// A recovery times out after ten minutes, but a release with pd#6107 waits for ever.
 const GIVEN_UP_MS: u64 = 11 * MINUTE;
-/// What PD wants at once is done by then.
+/// Enough time for the changes that PD begins at once, such as removing unwanted learners.
 const CHANGED_MS: u64 = 2 * MINUTE;
 
-/// Far from any that a member can name, also of a store that PD has no record of.
+/// The first ID for added stores: far above any that a real peer can name.
 const FIRST_NEW_STORE: u64 = 1 << 40;
 
-/// How a recovery went.
+/// The result of one simulated recovery.
 #[derive(Clone, Debug)]
 pub(super) struct Playthrough {
     pub(super) finished: bool,
     pub(super) took_ms: u64,
-    /// What became of the representatives, in their order.
+    /// The outcome for each representative, in their order.
     pub(super) outcomes: Vec<RegionOutcome>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct RegionOutcome {
     pub(super) data: Data,
-    /// The place of the replica that led by force.
+    /// The index of the peer that was the force leader.
     pub(super) forced: Option<usize>,
-    /// Whether PD leaves it a member on a dead store, also when the number of TiFlash replicas was
-    /// set to 0 and at once again.
+    /// Whether PD leaves it a peer on a dead store, even after the TiFlash replica count is set to
+    /// 0 and at once back.
     pub(super) left: bool,
     pub(super) tiflash: TiflashRepair,
 }
 
-/// What became of a Region's data.
+/// The state of a Region's data after the recovery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Data {
     Kept,
@@ -61,8 +63,8 @@ pub(super) enum Data {
     Unavailable,
 }
 
-/// What brings the TiFlash replicas back after a recovery, as many as there are living stores for:
-/// the least that helps.
+/// The least repair that brings the TiFlash replicas back after a recovery, as many as there are
+/// live stores for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum TiflashRepair {
     /// Nothing has to be done: none is missing, or PD adds it.
@@ -71,14 +73,15 @@ pub enum TiflashRepair {
     Reset,
     /// `SET TIFLASH REPLICA 0`, and the number again once no Region of the table has a learner.
     ResetAndWait,
-    /// None of these.
+    /// None of these helps.
     Unknown,
-    /// Nobody knows: the table has placement rules of its own, which are not simulated.
+    /// The table has placement rules of its own, which are not simulated.
     NotSimulated,
 }
 
 impl Playthrough {
-    /// Lets the recovery happen; `None` if there can be no such cluster, or PD refuses the command.
+    /// Simulates the recovery of the stores `failed`. `None` if the cluster cannot be set up, no
+    /// store is alive, or PD refuses the command.
     pub(super) fn run(
         snapshot: &Snapshot,
         stores: &KnownStores,
@@ -88,42 +91,47 @@ impl Playthrough {
     ) -> Option<Playthrough> {
         let (setup, regions) = cast::setup(snapshot, stores, representatives)?;
         let cluster = Cluster::new(&setup, release.knobs(), SEED).ok()?;
-        let (tables, max_replicas) = (setup.tables, setup.max_replicas);
-        let mut stage = Stage { cluster, stores, tables, max_replicas };
-        // How many members PD replaces a minute changes nothing about which. Where it balances
-        // Regions, a replica that is in the way may be moved, by luck.
-        let (store, per_minute, load) = (None, u64::from(u32::MAX), None);
-        stage
-            .carry_out(PdCommand::SetStoreLimit { store, labels: Vec::new(), per_minute, load })
-            .ok()?;
-        stage.carry_out(PdCommand::RemoveScheduler(Scheduler::BalanceRegion)).ok()?;
-        stage.wait(SETTLED_MS);
-        if !stage.cluster.stores().any(|store| store.is_running()) {
-            // PD waits for reports, and nobody is left to send one: there is nothing to foretell.
+        let mut driver =
+            Stage { cluster, stores, tables: setup.tables, max_replicas: setup.max_replicas };
+
+        // Lift the store limit, which only slows PD's repairs down.
+        let no_limit = PdCommand::SetStoreLimit {
+            store: None,
+            labels: Vec::new(),
+            per_minute: u64::from(u32::MAX),
+            load: None,
+        };
+        driver.carry_out(no_limit).ok()?;
+        // Balancing could move a blocking replica by luck, and so hide a problem.
+        driver.carry_out(PdCommand::RemoveScheduler(Scheduler::BalanceRegion)).ok()?;
+        driver.wait(SETTLED_MS);
+        if !driver.cluster.stores().any(|store| store.is_running()) {
+            // PD would wait for reports that no store is left to send.
             return None;
         }
-        let begun = stage.cluster.now();
-        stage
-            .carry_out(PdCommand::RemoveFailedStores {
-                stores: failed.iter().copied().collect(),
-                auto_detect: false,
-                timeout_s: None,
-                options: RecoveryOptions::default(),
-            })
-            .ok()?;
-        while stage.cluster.pd().recovery().stage().is_running()
-            && stage.cluster.now().since(begun) < GIVEN_UP_MS
+
+        let started_at = driver.cluster.now();
+        let recover = PdCommand::RemoveFailedStores {
+            stores: failed.iter().copied().collect(),
+            auto_detect: false,
+            timeout_s: None,
+            options: RecoveryOptions::default(),
+        };
+        driver.carry_out(recover).ok()?;
+        while driver.cluster.pd().recovery().stage().is_running()
+            && driver.cluster.now().since(started_at) < GIVEN_UP_MS
         {
-            stage.wait(SECOND);
+            driver.wait(SECOND);
         }
-        let took_ms = stage.cluster.now().since(begun);
-        let finished = stage.cluster.pd().recovery().stage() == RecoveryStage::Finished;
+
+        let took_ms = driver.cluster.now().since(started_at);
+        let finished = driver.cluster.pd().recovery().stage() == RecoveryStage::Finished;
         let regions: Vec<_> = representatives.iter().copied().zip(regions).collect();
-        Some(Playthrough { finished, took_ms, outcomes: stage.outcomes(&regions) })
+        Some(Playthrough { finished, took_ms, outcomes: driver.outcomes(&regions) })
     }
 }
 
-/// The cluster while the operator looks after it.
+/// Acts on the simulated cluster as its operator would.
 struct Stage<'a> {
     cluster: Cluster,
     stores: &'a KnownStores,
@@ -140,17 +148,21 @@ impl Stage<'_> {
         self.cluster.apply(&command.into()).map(drop)
     }
 
-    /// What the recovery has made of the Regions, and what the operator and PD still make of them.
+    /// Records the recovery's effect on each Region, then tries ever stronger repairs, and records
+    /// the first that brings its TiFlash replicas back.
     fn outcomes(&mut self, regions: &[(Representative<'_>, RegionId)]) -> Vec<RegionOutcome> {
-        let forced = self.forced();
-        let data = self.data(regions);
-        let outcomes = data.into_iter().zip(regions).map(|(data, (one, region))| RegionOutcome {
-            data,
-            forced: forced.get(region).and_then(|store| one.place(*store)),
-            left: false,
-            tiflash: TiflashRepair::Unknown,
-        });
-        let mut outcomes: Vec<RegionOutcome> = outcomes.collect();
+        let force_leaders = self.forced();
+        let mut outcomes = Vec::new();
+        for (data, (representative, region)) in self.data(regions).into_iter().zip(regions) {
+            outcomes.push(RegionOutcome {
+                data,
+                forced: force_leaders.get(region).and_then(|store| representative.place(*store)),
+                left: false,
+                tiflash: TiflashRepair::Unknown,
+            });
+        }
+
+        // First, let PD repair what it can by itself.
         self.add_missing_stores();
         self.wait(REPAIRED_MS);
         self.look_at(regions, &mut outcomes, TiflashRepair::Nothing);
@@ -159,6 +171,8 @@ impl Stage<'_> {
                 outcome.data = Data::Unavailable;
             }
         }
+
+        // Second, set the TiFlash replica count to 0 and at once back.
         let finished = self.cluster.pd().recovery().stage() == RecoveryStage::Finished;
         let is_done =
             |outcome: &RegionOutcome| outcome.tiflash != TiflashRepair::Unknown && !outcome.left;
@@ -166,108 +180,125 @@ impl Stage<'_> {
             self.reset_tiflash(0);
             self.look_at(regions, &mut outcomes, TiflashRepair::Reset);
         }
+
+        // Third, do the same with a pause. The dead peers are reported as they were before it.
         let is_stuck = |outcome: &RegionOutcome| outcome.tiflash == TiflashRepair::Unknown;
         if finished && outcomes.iter().any(is_stuck) {
-            let left: Vec<bool> = outcomes.iter().map(|outcome| outcome.left).collect();
+            let kept_dead_peers: Vec<bool> = outcomes.iter().map(|outcome| outcome.left).collect();
             self.reset_tiflash(CHANGED_MS);
             self.look_at(regions, &mut outcomes, TiflashRepair::ResetAndWait);
-            outcomes.iter_mut().zip(left).for_each(|(outcome, left)| outcome.left = left);
+            for (outcome, kept_dead_peer) in outcomes.iter_mut().zip(kept_dead_peers) {
+                outcome.left = kept_dead_peer;
+            }
         }
         outcomes
     }
 
-    /// Notes which members are left on dead stores, and whose TiFlash replicas are there by now.
+    /// Credits the `repair` that was just tried to the Regions whose TiFlash replicas are newly
+    /// complete, and records which Regions still have a peer on a dead store.
     fn look_at(
         &self,
         regions: &[(Representative<'_>, RegionId)],
         outcomes: &mut [RegionOutcome],
         repair: TiflashRepair,
     ) {
-        for ((one, region), outcome) in regions.iter().zip(outcomes) {
-            // What is empty now has replicas like any new Region.
-            let is_whole = outcome.data == Data::Lost || self.has_tiflash(one, *region);
-            if outcome.tiflash == TiflashRepair::Unknown && is_whole {
+        for ((representative, region), outcome) in regions.iter().zip(outcomes) {
+            // An emptied Region gets its replicas like any new one.
+            let is_complete =
+                outcome.data == Data::Lost || self.has_tiflash(representative, *region);
+            if outcome.tiflash == TiflashRepair::Unknown && is_complete {
                 outcome.tiflash = repair;
             }
+
             let region = self.cluster.newest_region(*region);
-            // PD may have put others on stores that were added.
-            let is_left =
-                |peer: &Peer| !self.stores.lives(peer.store) && one.place(peer.store).is_some();
-            outcome.left = region.is_some_and(|region| region.peers.iter().any(is_left));
+            // Only original peers count: the snapshot does not know the stores added since.
+            let is_dead = |peer: &Peer| {
+                !self.stores.lives(peer.store) && representative.place(peer.store).is_some()
+            };
+            outcome.left = region.is_some_and(|region| region.peers.iter().any(is_dead));
         }
     }
 
-    /// What is left of the data right after the recovery.
+    /// The state of each Region's data right after the recovery.
     fn data(&self, regions: &[(Representative<'_>, RegionId)]) -> Vec<Data> {
-        let mut lost = BTreeSet::new();
+        let mut lost_entries = BTreeSet::new();
         for event in self.cluster.events() {
             if let EventKind::EntriesLost { region, .. } = event.kind {
-                lost.insert(region);
+                lost_entries.insert(region);
             }
         }
-        let data = |(_, region): &(Representative<'_>, RegionId)| {
+        let outcome = |(_, region): &(Representative<'_>, RegionId)| {
             let mut peers = self.cluster.stores().filter_map(|store| store.peer(*region));
-            match peers.any(|peer| peer.is_initialized()) {
-                false => Data::Lost,
-                true if lost.contains(region) => Data::LastWritesLost,
-                true => Data::Kept,
+            if !peers.any(|peer| peer.is_initialized()) {
+                Data::Lost
+            } else if lost_entries.contains(region) {
+                Data::LastWritesLost
+            } else {
+                Data::Kept
             }
         };
-        regions.iter().map(data).collect()
+        regions.iter().map(outcome).collect()
     }
 
-    /// The store of each Region's last leader by force.
+    /// The store of each Region's last force leader.
     fn forced(&self) -> BTreeMap<RegionId, StoreId> {
-        let mut forced = BTreeMap::new();
+        let mut stores = BTreeMap::new();
         for event in self.cluster.events() {
             if let EventKind::ForceLeaderEntered { region, store, .. } = event.kind {
-                forced.insert(region, store);
+                stores.insert(region, store);
             }
         }
-        forced
+        stores
     }
 
-    /// Without as many TiKV stores as a Region shall have voters, PD cannot replace those that are
-    /// lost. The operator will add some.
+    /// Adds TiKV stores until there are `max_replicas`, as an operator would: with fewer, PD cannot
+    /// replace the lost voters.
     fn add_missing_stores(&mut self) {
         let missing = self.max_replicas.saturating_sub(self.stores.alive(Engine::TiKv));
         let is_free = |id: &StoreId| self.cluster.store(*id).is_none();
-        let store = |id| {
-            let (engine, labels) = (Engine::TiKv, SortedMap::new());
-            StoreMeta { id, engine, address: StoreMeta::usual_address(id, engine), labels }
+        let new_store = |id| StoreMeta {
+            id,
+            engine: Engine::TiKv,
+            address: StoreMeta::usual_address(id, Engine::TiKv),
+            labels: SortedMap::new(),
         };
-        let free = (FIRST_NEW_STORE..).map(StoreId).filter(is_free);
-        let new = free.take(missing as usize).map(store).collect();
-        self.carry_out(Command::AddStores(new)).expect("no store has these ids and addresses");
+        let free_ids = (FIRST_NEW_STORE..).map(StoreId).filter(is_free);
+        let new_stores = free_ids.take(missing as usize).map(new_store).collect();
+        self.carry_out(Command::AddStores(new_stores))
+            .expect("no store has these ids and addresses");
     }
 
-    /// `SET TIFLASH REPLICA 0`, and then as many as there can be.
-    fn reset_tiflash(&mut self, after_ms: u64) {
+    /// Runs `SET TIFLASH REPLICA 0`, pauses, asks for the replicas again, and waits for PD's
+    /// repairs.
+    fn reset_tiflash(&mut self, pause_ms: u64) {
         self.set_tiflash(0);
-        self.wait(after_ms);
+        self.wait(pause_ms);
         self.set_tiflash(self.stores.alive(Engine::TiFlash));
         self.wait(REPAIRED_MS);
     }
 
-    fn set_tiflash(&mut self, most: u64) {
+    /// Sets each table's TiFlash replica count to its original one, but to at most `limit`.
+    fn set_tiflash(&mut self, limit: u64) {
         for table in self.tables.clone() {
-            let count = table.tiflash_replicas.min(most);
+            let count = table.tiflash_replicas.min(limit);
             let command = Command::SetTiflashReplica { table: table.name, count };
             self.carry_out(command).expect("there are as many TiFlash stores");
         }
     }
 
-    /// Whether the Region has as many TiFlash replicas as it shall and can have.
-    fn has_tiflash(&self, one: &Representative<'_>, region: RegionId) -> bool {
-        let is_there = |peer: &&Peer| {
-            let store = self.cluster.store(peer.store).filter(|store| {
-                store.meta().engine == Engine::TiFlash && peer.role == PeerRole::Learner
-            });
-            let here = store.and_then(|store| store.peer(region));
-            here.is_some_and(|here| here.id() == peer.id && here.is_initialized())
+    /// Whether the Region has as many working TiFlash replicas as its table asks for, or as there
+    /// are live TiFlash stores.
+    fn has_tiflash(&self, representative: &Representative<'_>, region: RegionId) -> bool {
+        let is_working_learner = |peer: &&Peer| {
+            let Some(store) = self.cluster.store(peer.store) else { return false };
+            store.meta().engine == Engine::TiFlash
+                && peer.role == PeerRole::Learner
+                && store
+                    .peer(region)
+                    .is_some_and(|replica| replica.id() == peer.id && replica.is_initialized())
         };
-        let members = self.cluster.newest_region(region).into_iter().flat_map(|r| &r.peers);
-        let wanted = one.class.tiflash_replicas.min(self.stores.alive(Engine::TiFlash));
-        wanted <= members.filter(is_there).count() as u64
+        let peers = self.cluster.newest_region(region).into_iter().flat_map(|region| &region.peers);
+        let wanted = representative.class.tiflash_replicas.min(self.stores.alive(Engine::TiFlash));
+        peers.filter(is_working_learner).count() as u64 >= wanted
     }
 }

@@ -1,5 +1,6 @@
-//! The parts of a report that an operator reads first: the advice in one sentence, the next step,
-//! and the warnings.
+//! The parts of a report that an operator reads first: the advice on a recovery in one sentence,
+//! the next step, and the warnings. A *what-if* is a plan for stores that the operator named as
+//! failed although they are alive. A *cure* is a list of steps that ends a finding.
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -20,6 +21,7 @@ use crate::{Majorities, Progress, Report};
 /// How many sets of stores the advice names.
 const MOST_SETS: usize = 3;
 
+/// The one thing that the operator should do next.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NextStep {
     pub text: String,
@@ -30,63 +32,66 @@ pub struct NextStep {
 /// The advice on a recovery in one sentence. `None` unless a majority is lost, a recovery has
 /// begun, or the operator has named other stores than those that are dead.
 pub fn headline(report: &Report<'_>) -> Option<String> {
-    let Report { input, plan, lang, .. } = report;
-    if let Some(shown) = begun(report) {
-        return Some(shown.lines(*lang).swap_remove(0));
+    let Report { input: snapshot, plan, lang, .. } = report;
+    if let Some(progress) = begun(report) {
+        return Some(progress.lines(*lang).swap_remove(0));
     }
-    if is_repeat(input, plan)
-        && let Some(way_on) = after_failure(input, &report.recovery)
+    if is_repeat(snapshot, plan)
+        && let Some(retry) = after_failure(snapshot, &report.recovery)
     {
-        return Some(way_on.note(*lang));
+        return Some(retry.note(*lang));
     }
     let living = living(report);
     if plan.regions.lost() == 0 && plan.assumed_to_return.is_empty() && living.is_empty() {
         return None;
     }
-    let advice = match input.is_complete() || plan.regions.lost() == 0 {
-        true => advice(report, &living),
-        false => text!(*lang, "plan-page-partly", advice = advice(report, &living)),
-    };
-    Some(match &plan.assumed_to_return[..] {
-        [] => advice,
-        returning => text!(*lang, "plan-page-with", stores = named(returning, *lang), advice),
-    })
+
+    let mut advice = advice(report, &living);
+    if !snapshot.is_complete() && plan.regions.lost() > 0 {
+        advice = text!(*lang, "plan-page-partly", advice);
+    }
+    if !plan.assumed_to_return.is_empty() {
+        let stores = named(&plan.assumed_to_return, *lang);
+        advice = text!(*lang, "plan-page-with", stores, advice);
+    }
+    Some(advice)
 }
 
-/// The first step of the most important cure that gives up no store; or else the output that a
-/// verdict needs.
+/// The first step of the most important cure that gives up no store, or the command whose output
+/// the verdict still needs. The latter comes first if the health is unknown.
 pub fn next_step(report: &Report<'_>) -> Option<NextStep> {
     let lang = report.lang;
-    let cured = report.findings.iter().find_map(|finding| {
+    let cure_step = report.findings.iter().find_map(|finding| {
         let cure = finding.cures.first().filter(|cure| cure.gives_up.is_empty())?;
         Some(NextStep { text: cure.steps.first()?.note(lang), finding: Some(finding.code) })
     });
-    let needed = report.unchecked.iter().find(|unchecked| unchecked.is_essential);
-    let needed = needed.map(|unchecked| NextStep {
+    let missing_output = report.unchecked.iter().find(|unchecked| unchecked.is_essential);
+    let missing_output = missing_output.map(|unchecked| NextStep {
         text: text!(lang, "plan-page-add-output", command = unchecked.command()),
         finding: None,
     });
     match report.health {
         Health::Healthy => None,
-        Health::Unknown => needed.or(cured),
-        Health::Degraded | Health::Unavailable => cured.or(needed),
+        Health::Unknown => missing_output.or(cure_step),
+        Health::Degraded | Health::Unavailable => cure_step.or(missing_output),
     }
 }
 
 /// The warnings about a recovery. Without a lost majority, only those that may hide one.
 pub fn warnings(report: &Report<'_>) -> Vec<String> {
-    let is_lost = 0 < report.plan.regions.lost() && !is_only_what_if(report);
+    let has_lost_majority = 0 < report.plan.regions.lost() && !is_only_what_if(report);
     // The headline names the stores that are assumed to return.
     let matters = |warning: &&Warning| {
-        warning.hides_harm() || is_lost && !matches!(warning, Warning::NotNamed(_))
+        warning.hides_harm() || has_lost_majority && !matches!(warning, Warning::NotNamed(_))
     };
     let warnings = Warning::all(report.input, &report.plan);
     warnings.iter().filter(matters).map(|warning| warning.text(report.lang)).collect()
 }
 
-/// The recovery that PD shows, if it runs or the files are from before it.
+/// The recovery that PD shows, if it still runs, or began after the other files were saved.
 pub fn begun(report: &Report<'_>) -> Option<Progress> {
-    Progress::of(report.input).filter(|shown| shown.stage.is_running() || shown.has_given_up)
+    Progress::of(report.input)
+        .filter(|progress| progress.stage.is_running() || progress.has_given_up)
 }
 
 /// Whether the recovery fails in every simulated case on the cluster's release.
@@ -101,7 +106,7 @@ pub fn has_majorities(report: &Report<'_>) -> bool {
         || report.plan.has_majorities_after_return(report.input)
 }
 
-/// The ways around a recovery: each starts one of the smallest sets of stores.
+/// The alternatives to a recovery: each starts one of the smallest sets of stores that suffice.
 pub fn starts(report: &Report<'_>) -> Vec<Cure> {
     if is_only_what_if(report) {
         return Vec::new();
@@ -112,7 +117,7 @@ pub fn starts(report: &Report<'_>) -> Vec<Cure> {
         .collect()
 }
 
-/// The recovery, or the checks that remain after it.
+/// The recovery as a cure, or the checks that remain after it.
 pub fn recovery(report: &Report<'_>) -> Option<Cure> {
     let steps = report.recovery.clone();
     let recovers = steps.iter().any(PlannedCommand::gives_up);
@@ -131,7 +136,8 @@ pub fn living(report: &Report<'_>) -> Vec<StoreId> {
 
 /// Whether the plan is about living stores of a cluster in which no majority is lost now.
 pub fn is_only_what_if(report: &Report<'_>) -> bool {
-    !living(report).is_empty() && report.findings.iter().all(|it| it.code != Code::NoMajority)
+    !living(report).is_empty()
+        && report.findings.iter().all(|finding| finding.code != Code::NoMajority)
 }
 
 /// `store 1`, or `stores 1, 2`.
@@ -140,14 +146,15 @@ fn named(stores: &[StoreId], lang: Lang) -> String {
     text!(lang, "plan-page-stores", count = stores.len(), ids = lang.list(&ids))
 }
 
+/// Sums up the plan in one sentence. `living` are the stores that were named as failed but are Up.
 fn advice(report: &Report<'_>, living: &[StoreId]) -> String {
     let (plan, lang) = (&report.plan, report.lang);
     let count = plan.regions.lost();
     if count == 0 && !has_majorities(report) {
-        return match plan.without_leader.len() {
-            count @ 1.. if report.input.is_complete() => text!(lang, "plan-page-no-leader", count),
-            _ => text!(lang, "plan-page-not-enough"),
-        };
+        if !plan.without_leader.is_empty() && report.input.is_complete() {
+            return text!(lang, "plan-page-no-leader", count = plan.without_leader.len());
+        }
+        return text!(lang, "plan-page-not-enough");
     }
     if !living.is_empty() {
         return text!(lang, "plan-page-what-if", stores = named(&plan.failed, lang), count);
@@ -161,21 +168,27 @@ fn advice(report: &Report<'_>, living: &[StoreId]) -> String {
     start(&plan.bring_back, lang).unwrap_or_else(|| text!(lang, "plan-page-lost", count))
 }
 
-/// The stores to start so that nothing is lost; `None` if no set is enough.
+/// Says which stores to start so that nothing is lost; `None` if no set of stores is enough.
 fn start(bring_back: &BringBack, lang: Lang) -> Option<String> {
     let sets = &bring_back.sets;
     let or = |first, second| text!(lang, "plan-page-or", first, second);
     let and = |first, second| text!(lang, "plan-page-and", first, second);
     let count = sets.first()?.len();
+    // "Start store 1 or store 2."
+
     if count == 1 {
         let stores = sets.iter().map(|set| text!(lang, "plan-page-store", id = set[0]));
         return Some(text!(lang, "plan-page-start", stores = stores.reduce(or)?));
     }
+
     let Some((stores, first)) = any_of(bring_back, count) else {
+        // "Start stores 1 and 2, or 3 and 4."
         let together = |set: &Vec<StoreId>| set.iter().map(StoreId::to_string).reduce(and);
         let stores = sets.iter().take(MOST_SETS).filter_map(together).reduce(or)?;
         return Some(text!(lang, "plan-page-start-all", stores));
     };
+    // "Start any 2 of stores 1, 2, 3."
+
     let stores = lang.list(&stores.iter().map(StoreId::to_string).collect::<Vec<_>>());
     Some(match first {
         Some(first) => text!(lang, "plan-page-start-any-first", count, stores, first),
@@ -183,14 +196,18 @@ fn start(bring_back: &BringBack, lang: Lang) -> Option<String> {
     })
 }
 
-/// The stores of which any `count` are enough, and the one that gives most Regions their majority
-/// back by itself, if one does; `None` if only some of these sets are enough.
+/// If the smallest sets are exactly all ways to choose `count` of some stores, returns those
+/// stores, and the one among them that helps most Regions by itself, if any does.
 fn any_of(bring_back: &BringBack, count: usize) -> Option<(BTreeSet<StoreId>, Option<StoreId>)> {
     let BringBack { sets, alone, .. } = bring_back;
     let stores: BTreeSet<StoreId> = sets.iter().flatten().copied().collect();
-    let helps = alone.iter().filter(|(store, regained)| 0 < *regained && stores.contains(store));
-    let first = helps.min_by_key(|(_, regained)| Reverse(*regained)).map(|(store, _)| *store);
-    let all = (0..count).fold(1, |sets, at| sets * (stores.len() - at) / (at + 1));
-    let is_any = all == sets.len() && count < stores.len();
-    is_any.then_some((stores, first))
+    let helpful = alone.iter().filter(|(store, regained)| *regained > 0 && stores.contains(store));
+    let most_helpful =
+        helpful.min_by_key(|(_, regained)| Reverse(*regained)).map(|(store, _)| *store);
+
+    // The binomial coefficient: how many ways there are to choose `count` of the stores.
+    let combinations =
+        (0..count).fold(1, |product, index| product * (stores.len() - index) / (index + 1));
+    let is_any_choice_enough = combinations == sets.len() && count < stores.len();
+    is_any_choice_enough.then_some((stores, most_helpful))
 }

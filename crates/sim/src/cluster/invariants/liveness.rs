@@ -1,6 +1,6 @@
-//! Liveness invariants: what a cluster comes to when faults have stopped and time has passed.
-//! Nothing here is checked while a cluster runs: the sweep, which knows when the time is up, asks
-//! with [`unmet`].
+//! Liveness invariants: conditions that a cluster must reach once faults have stopped and enough
+//! time has passed. They are not checked during a run. The random tests, which know when the time
+//! is up, call [`liveness_violations`].
 
 use crate::base::sorted::{Order, SortedMap, SortedSet};
 use std::sync::Arc;
@@ -8,211 +8,221 @@ use std::sync::Arc;
 use super::safety::{holes, in_words, is_in_service};
 use super::{Broken, Invariant};
 use crate::base::ids::{MINUTE, RegionId};
-use crate::base::region::{Key, Region};
+use crate::base::region::{Key, Peer, Region};
 use crate::base::store::{Engine, StoreState};
 use crate::cluster::{Cluster, DeadReason};
 use crate::pd::operator::Operator;
-use crate::tidb::{PROGRESS_FULL, Table};
-use crate::tikv::raftstore::Store;
+use crate::tidb::PROGRESS_FULL;
+use crate::tikv::raftstore::{PeerFsm, Store};
 
-/// Failed tries after which a store that PD knows should long have been resolved: after a try a
-/// connection task sleeps 5 s, so a minute of tries, as long as an address may be stale.
+/// After so many failed attempts, a store that PD knows should have been resolved. Attempts are 5 s
+/// apart, so this is one minute: as long as a cached address may be stale.
 pub const MAX_FAILED_RESOLVES: u64 = 12;
-/// How late PD may be to look after an operator: its slowest push interval is 10 s, and a region
+/// How late PD may notice an operator's timeout: its slowest push interval is 10 s, and a Region
 /// heartbeat comes each minute.
 const OPERATOR_GRACE_MS: u64 = MINUTE;
 
-/// Every liveness invariant that does not hold now. To be asked of a cluster without faults in
-/// which every process that is not given up runs, after a time in which all of them can come to
-/// hold.
+/// The liveness invariants that do not hold now. The result is only meaningful if no fault is
+/// active, every store runs that was not given up, and the cluster has had time to converge.
 pub fn unmet(cluster: &Cluster) -> Vec<Broken> {
-    let mut unmet = no_dead_peers(cluster);
-    unmet.extend(tables_available(cluster));
-    unmet.extend(every_key_led(cluster));
-    unmet.extend(known_stores_resolve(cluster));
-    unmet.extend(no_live_store_blacklisted(cluster));
-    unmet.extend(operators_end(cluster));
-    unmet.extend(sleepers_wake(cluster));
-    unmet.extend(recovery_ends(cluster));
-    unmet
+    let mut violations = no_dead_peers(cluster);
+    violations.extend(tables_available(cluster));
+    violations.extend(every_key_led(cluster));
+    violations.extend(known_stores_resolve(cluster));
+    violations.extend(no_live_store_blacklisted(cluster));
+    violations.extend(operators_end(cluster));
+    violations.extend(sleepers_wake(cluster));
+    violations.extend(recovery_ends(cluster));
+    violations
 }
 
-/// [`Invariant::NoDeadPeers`], of regions that are led from a store PD counts on: a Tombstone store
-/// may go on to lead what a recovery has replaced.
+/// [`Invariant::NoDeadPeers`]: no Region keeps a member that will never answer. Only leaders on
+/// stores in service count, because a Tombstone may still lead a Region that a recovery replaced.
 fn no_dead_peers(cluster: &Cluster) -> Vec<Broken> {
-    let leaders = cluster.stores().filter(|store| is_in_service(cluster, store));
-    let leaders = leaders.flat_map(|store| store.peers()).filter(|peer| peer.is_leader());
-    let mut newest: SortedMap<RegionId, (u64, Arc<Region>)> = SortedMap::new();
-    for leader in leaders {
-        let (term, region) = (leader.term(), leader.region().clone());
-        let known = newest.entry(region.id).or_insert_with(|| (term, region.clone()));
-        if known.0 < term {
-            *known = (term, region);
+    // Take each Region's members from its leader with the highest term.
+    let stores = cluster.stores().filter(|store| is_in_service(cluster, store));
+    let mut leaders: SortedMap<RegionId, &PeerFsm> = SortedMap::new();
+    for leader in stores.flat_map(|store| store.peers()).filter(|peer| peer.is_leader()) {
+        let newest = leaders.entry(leader.region().id).or_insert(leader);
+        if leader.term() > newest.term() {
+            *newest = leader;
         }
     }
-    let members = newest
-        .values()
-        .flat_map(|(_, region)| region.peers.iter().map(move |peer| (region.id, *peer)));
-    let dead = members.filter_map(|(region, peer)| {
-        cluster.dead_reason(region, peer).map(|reason| (region, peer, reason))
-    });
-    dead.map(|(region, peer, reason)| {
-        let why = match reason {
-            DeadReason::StoreStopped => "is stopped",
-            DeadReason::StoreTombstone => "is a Tombstone",
-            DeadReason::StoreErased => "is erased",
-            DeadReason::NoPeerOnStore => "has no such peer",
-        };
-        let (id, store) = (peer.id, peer.store);
-        let what = format!("region {region} keeps {id} on store {store}, which {why}");
-        Broken::region(Invariant::NoDeadPeers, region, what).on(store)
-    })
-    .collect()
+
+    let mut violations = Vec::new();
+    for (region, leader) in leaders {
+        for &peer in &leader.region().peers {
+            let why = match cluster.dead_reason(region, peer) {
+                None => continue,
+                Some(DeadReason::StoreStopped) => "is stopped",
+                Some(DeadReason::StoreTombstone) => "is a Tombstone",
+                Some(DeadReason::StoreErased) => "is erased",
+                Some(DeadReason::NoPeerOnStore) => "has no such peer",
+            };
+            let Peer { id, store, .. } = peer;
+            let message = format!("region {region} keeps {id} on store {store}, which {why}");
+            violations.push(Broken::region(Invariant::NoDeadPeers, region, message).on(store));
+        }
+    }
+    violations
 }
 
-/// [`Invariant::TablesAvailable`]: AVAILABLE and all of PROGRESS, for each table that asks for no
-/// more replicas than there are live TiFlash stores, while live TiKV stores suffice for the voters.
-/// Each region that falls short is named.
+/// [`Invariant::TablesAvailable`]: each table with TiFlash replicas has AVAILABLE 1 and PROGRESS 1,
+/// provided that there are enough live stores for its voters and learners.
 fn tables_available(cluster: &Cluster) -> Vec<Broken> {
-    let live = |engine| {
+    let live_stores = |engine| {
         let stores = cluster.stores().filter(|store| store.meta().engine == engine);
         stores.filter(|store| is_live(cluster, store)).count() as u64
     };
-    let (tikv, tiflash) = (live(Engine::TiKv), live(Engine::TiFlash));
-    let suffices =
-        |table: &&Table| table.replica_count <= tiflash && cluster.pd().max_replicas() <= tikv;
-    let asked = cluster.tidb().tables().filter(|table| 0 < table.replica_count);
-    asked
-        .filter(suffices)
-        .filter(|table| !(table.available && table.progress_bp == PROGRESS_FULL))
-        .flat_map(|table| {
-            let progress = table.progress_bp / 100;
-            let what = format!("table {} is not available, PROGRESS is {progress} %", table.name);
-            let broken = Broken::keys(Invariant::TablesAvailable, what);
-            let short = table.missing.iter().copied().map(Some);
-            let whole = table.missing.is_empty().then_some(None);
-            let of = move |region| Broken { region, ..broken.clone() };
-            short.chain(whole).map(of).collect::<Vec<_>>()
-        })
-        .collect()
+    if live_stores(Engine::TiKv) < cluster.pd().max_replicas() {
+        return Vec::new();
+    }
+    let tiflash_stores = live_stores(Engine::TiFlash);
+
+    let mut violations = Vec::new();
+    for table in cluster.tidb().tables() {
+        let is_ready = table.available && table.progress_bp == PROGRESS_FULL;
+        if is_ready || table.replica_count == 0 || table.replica_count > tiflash_stores {
+            continue;
+        }
+        let progress = table.progress_bp / 100;
+        let message = format!("table {} is not available, PROGRESS is {progress} %", table.name);
+        // Report each Region that lacks a replica, or the table itself if none is known to.
+        for region in &table.missing {
+            violations.push(Broken::region(Invariant::TablesAvailable, *region, message.clone()));
+        }
+        if table.missing.is_empty() {
+            violations.push(Broken::keys(Invariant::TablesAvailable, message));
+        }
+    }
+    violations
 }
 
-/// Whether the store's process runs, PD wants peers on it and hears from it.
+/// Whether the store's process runs, and its state in PD is Up.
 fn is_live(cluster: &Cluster, store: &Store) -> bool {
     let record = cluster.pd().stores().get(&store.id());
     store.is_running() && record.is_some_and(|record| record.state == StoreState::Up)
 }
 
-/// [`Invariant::EveryKeyLed`], while a store is left that can lead: each region that should be led,
-/// or the keys of which no store in service has a region.
+/// [`Invariant::EveryKeyLed`]: every key has a leader, as long as a live TiKV store is left.
+/// Reports each Region without one, or the key range if no store in service has a Region for it.
 fn every_key_led(cluster: &Cluster) -> Vec<Broken> {
     let can_lead = |store: &Store| store.meta().engine == Engine::TiKv && is_live(cluster, store);
     if !cluster.stores().any(can_lead) {
         return Vec::new();
     }
+
     let stores = || cluster.stores().filter(|store| is_in_service(cluster, store));
     let peers = stores().flat_map(|store| store.peers()).filter(|peer| peer.is_initialized());
     let leaders = peers.filter(|peer| peer.is_leader());
     let ranges = leaders.map(|peer| (peer.region().start.clone(), peer.region().end.clone()));
-    let mut broken = Vec::new();
+
+    let mut violations = Vec::new();
     for hole in holes(ranges) {
-        let what = format!("nobody leads the keys {}", in_words(&hole));
-        let here = stores().flat_map(|store| store.regions_here());
-        let regions = newest_over(&hole, here.filter(|region| !region.peers.is_empty()));
+        let message = format!("nobody leads the keys {}", in_words(&hole));
+        let on_stores = stores().flat_map(|store| store.regions_here());
+        let regions = newest_over(&hole, on_stores.filter(|region| !region.peers.is_empty()));
         if regions.is_empty() {
-            broken.push(Broken::keys(Invariant::EveryKeyLed, what.clone()));
+            violations.push(Broken::keys(Invariant::EveryKeyLed, message.clone()));
         }
-        let of = |region| Broken::region(Invariant::EveryKeyLed, region, what.clone());
-        broken.extend(regions.into_iter().map(of));
+        for region in regions {
+            violations.push(Broken::region(Invariant::EveryKeyLed, region, message.clone()));
+        }
     }
-    broken
+    violations
 }
 
-/// The regions that have the keys of a stretch; where several claim a key, the newest.
+/// The Regions that hold the keys from `start` to `end`. Where several claim a key, only the one
+/// with the newest epoch counts.
 fn newest_over(
     (start, end): &(Key, Key),
     regions: impl Iterator<Item = Arc<Region>>,
 ) -> SortedSet<RegionId> {
     let ends_after = |region: &Region, key: &Key| region.end.is_empty() || *key < region.end;
     let begins_before = |region: &Region| end.is_empty() || region.start < *end;
-    let mut here: Vec<Arc<Region>> =
+    let mut overlapping: Vec<Arc<Region>> =
         regions.filter(|region| ends_after(region, start) && begins_before(region)).collect();
-    here.order_by_key(|region| (std::cmp::Reverse(region.epoch), region.id));
-    // A region is the newest somewhere in the stretch if it is where it begins, or where an other
-    // ends or begins.
-    let edges = here.iter().flat_map(|region| [&region.start, &region.end]);
-    let edges = edges.filter(|edge| start < *edge && (end.is_empty() || *edge < end));
-    let newest_at = |key: &Key| here.iter().find(|region| region.contains(key));
-    SortedSet::from_iter(edges.chain([start]).filter_map(newest_at).map(|region| region.id))
+    overlapping.order_by_key(|region| (std::cmp::Reverse(region.epoch), region.id));
+
+    // The newest Region can only change where a Region begins or ends, so checking those keys and
+    // `start` is enough.
+    let boundaries = overlapping.iter().flat_map(|region| [&region.start, &region.end]);
+    let boundaries = boundaries.filter(|key| start < *key && (end.is_empty() || *key < end));
+    let newest_at = |key: &Key| overlapping.iter().find(|region| region.contains(key));
+    SortedSet::from_iter(boundaries.chain([start]).filter_map(newest_at).map(|region| region.id))
 }
 
-/// [`Invariant::KnownStoresResolve`].
+/// [`Invariant::KnownStoresResolve`]: no store keeps failing to look up an address that PD has.
 fn known_stores_resolve(cluster: &Cluster) -> Vec<Broken> {
-    let mut broken = Vec::new();
+    let mut violations = Vec::new();
     for store in cluster.stores().filter(|store| store.is_running()) {
         for (connection_id, connection) in store.client().connections() {
             let target = connection_id.target;
-            let known = cluster.pd().stores().get(&target);
-            let has_address = known.is_some_and(|record| record.state != StoreState::Tombstone);
-            if has_address && MAX_FAILED_RESOLVES < connection.failures {
-                let (id, tries) = (store.id(), connection.failures);
-                let what = format!("store {id} has failed to resolve {target} {tries} times");
-                broken.push(Broken::keys(Invariant::KnownStoresResolve, what).on(target));
+            let record = cluster.pd().stores().get(&target);
+            let has_address = record.is_some_and(|record| record.state != StoreState::Tombstone);
+            if has_address && connection.failures > MAX_FAILED_RESOLVES {
+                let id = store.id();
+                let tries = connection.failures;
+                let message = format!("store {id} has failed to resolve {target} {tries} times");
+                violations.push(Broken::keys(Invariant::KnownStoresResolve, message).on(target));
             }
         }
     }
-    broken
+    violations
 }
 
-/// [`Invariant::NoLiveStoreBlacklisted`].
+/// [`Invariant::NoLiveStoreBlacklisted`]: no store in service refuses to connect to a live one.
 fn no_live_store_blacklisted(cluster: &Cluster) -> Vec<Broken> {
     let is_live = |id| cluster.store(id).is_some_and(|store| is_live(cluster, store));
-    let mut broken = Vec::new();
+    let mut violations = Vec::new();
     for store in cluster.stores().filter(|store| is_in_service(cluster, store)) {
         for target in store.client().blacklist().filter(|target| is_live(*target)) {
-            let what = format!("store {} will never again dial live store {target}", store.id());
-            broken.push(Broken::keys(Invariant::NoLiveStoreBlacklisted, what).on(target));
+            let message = format!("store {} will never again dial live store {target}", store.id());
+            violations.push(Broken::keys(Invariant::NoLiveStoreBlacklisted, message).on(target));
         }
     }
-    broken
+    violations
 }
 
-/// [`Invariant::OperatorsEnd`].
+/// [`Invariant::OperatorsEnd`]: PD removes each operator soon after its timeout.
 fn operators_end(cluster: &Cluster) -> Vec<Broken> {
     let is_late = |operator: &&Operator| {
-        let age = cluster.now().since(operator.created_at);
-        operator.timeout_ms() + OPERATOR_GRACE_MS < age
+        let age_ms = cluster.now().since(operator.created_at);
+        age_ms > operator.timeout_ms() + OPERATOR_GRACE_MS
     };
-    let late = cluster.pd().operators().filter(is_late);
-    late.map(|operator| {
-        let (region, name) = (operator.region, operator.name.name());
-        let what = format!("operator {name} on region {region} has outlived its time");
-        Broken::region(Invariant::OperatorsEnd, region, what)
-    })
-    .collect()
+    let mut violations = Vec::new();
+    for operator in cluster.pd().operators().filter(is_late) {
+        let region = operator.region;
+        let name = operator.name.name();
+        let message = format!("operator {name} on region {region} has outlived its time");
+        violations.push(Broken::region(Invariant::OperatorsEnd, region, message));
+    }
+    violations
 }
 
-/// [`Invariant::SleepersWake`].
+/// [`Invariant::SleepersWake`]: no peer keeps hibernating in a Region that has no leader.
 fn sleepers_wake(cluster: &Cluster) -> Vec<Broken> {
     let stores = cluster.stores().filter(|store| is_in_service(cluster, store));
-    let sleepers = stores.flat_map(|store| store.peers()).filter(|peer| peer.is_hibernated());
-    sleepers
-        .filter(|peer| cluster.leader_of(peer.region_id()).is_none())
-        .map(|peer| {
-            let (region, store) = (peer.region_id(), peer.store());
-            let what = format!("region {region} sleeps on store {store} and has no leader");
-            Broken::region(Invariant::SleepersWake, region, what).on(store)
-        })
-        .collect()
+    let hibernating = stores.flat_map(|store| store.peers()).filter(|peer| peer.is_hibernated());
+    let mut violations = Vec::new();
+    for peer in hibernating.filter(|peer| cluster.leader_of(peer.region_id()).is_none()) {
+        let region = peer.region_id();
+        let store = peer.store();
+        let message = format!("region {region} sleeps on store {store} and has no leader");
+        violations.push(Broken::region(Invariant::SleepersWake, region, message).on(store));
+    }
+    violations
 }
 
-/// [`Invariant::RecoveryEnds`]. PD looks at the time when a store heartbeat arrives.
+/// [`Invariant::RecoveryEnds`]: an unsafe recovery does not run past its deadline.
 fn recovery_ends(cluster: &Cluster) -> Option<Broken> {
     let recovery = cluster.pd().recovery();
-    let is_heard = cluster.stores().any(|store| is_live(cluster, store));
-    let is_late = recovery.stage().is_running() && recovery.deadline() < cluster.now() && is_heard;
-    is_late.then(|| {
-        let stage = recovery.stage().name();
-        Broken::keys(Invariant::RecoveryEnds, format!("the recovery stays in {stage}"))
-    })
+    let is_overdue = recovery.stage().is_running() && cluster.now() > recovery.deadline();
+    // PD only checks the deadline when a store heartbeat arrives.
+    let gets_heartbeats = cluster.stores().any(|store| is_live(cluster, store));
+    if !is_overdue || !gets_heartbeats {
+        return None;
+    }
+    let stage = recovery.stage().name();
+    Some(Broken::keys(Invariant::RecoveryEnds, format!("the recovery stays in {stage}")))
 }

@@ -1,5 +1,6 @@
-//! The invariants that need the whole cluster to be checked. Those that can be checked where
-//! something happens, such as an election, are in `world::checker`.
+//! The invariants whose check needs the whole cluster: `safety` has those that must always hold,
+//! and `liveness` those that must hold eventually. Invariants that can be checked at a single
+//! event, such as an election, are in `runtime::checker`.
 
 mod liveness;
 mod safety;

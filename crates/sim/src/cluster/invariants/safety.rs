@@ -1,5 +1,5 @@
-//! Safety invariants over the whole cluster, looked at when something happened that could break
-//! them.
+//! Safety invariants over the whole cluster: conditions that must hold at all times. Each is
+//! checked only after an event that could violate it.
 
 use std::sync::Arc;
 
@@ -13,24 +13,23 @@ use crate::cluster::Cluster;
 use crate::proto::event::{Event, EventKind, RecoveryStage};
 use crate::tikv::raftstore::Store;
 
-/// All of them, as far as `news` could have broken them.
-pub(crate) fn check(cluster: &Cluster, news: &[Event]) -> Vec<Broken> {
-    let moved = SortedSet::from_iter(news.iter().filter_map(|e| moves_members(&e.kind)));
-    let serves = |event: &Event| changes_service(&event.kind);
-    let ends = |event: &Event| ends_recovery(&event.kind);
-    let mut broken = Vec::new();
-    for region in moved {
-        broken.extend(one_voter_per_store(cluster, region));
-        broken.extend(joint_by_conf_change(cluster, region));
-        broken.extend(pd_not_ahead(cluster, region));
+/// Checks those safety invariants that `new_events` could have violated.
+pub(crate) fn check(cluster: &Cluster, new_events: &[Event]) -> Vec<Broken> {
+    let changed_regions: SortedSet<RegionId> =
+        new_events.iter().filter_map(|event| moves_members(&event.kind)).collect();
+    let mut violations = Vec::new();
+    for region in changed_regions {
+        violations.extend(one_voter_per_store(cluster, region));
+        violations.extend(joint_by_conf_change(cluster, region));
+        violations.extend(pd_not_ahead(cluster, region));
     }
-    if news.iter().any(serves) {
-        broken.extend(one_region_per_key(cluster));
+    if new_events.iter().any(|event| changes_service(&event.kind)) {
+        violations.extend(one_region_per_key(cluster));
     }
-    if news.iter().any(ends) {
-        broken.extend(every_key_has_region(cluster));
+    if new_events.iter().any(|event| ends_recovery(&event.kind)) {
+        violations.extend(every_key_has_region(cluster));
     }
-    broken
+    violations
 }
 
 /// The region whose members an event may have changed, on a store or at PD.
@@ -66,127 +65,132 @@ fn ends_recovery(kind: &EventKind) -> bool {
     matches!(kind, EventKind::RecoveryStage { stage: RecoveryStage::Finished, .. })
 }
 
-/// [`Invariant::OneVoterPerStore`]. PD places one peer a store; TiKV refuses a second.
+/// [`Invariant::OneVoterPerStore`]: no peer's copy of the Region has two voters on one store. PD
+/// places one peer per store, and TiKV refuses a second.
 fn one_voter_per_store(cluster: &Cluster, region: RegionId) -> Vec<Broken> {
-    let mut broken = Vec::new();
+    let mut violations = Vec::new();
     for peer in cluster.stores().filter_map(|store| store.peer(region)) {
         let members = peer.region().peers.iter();
-        let mut stores: Vec<StoreId> =
-            members.filter(|m| m.role != PeerRole::Learner).map(|m| m.store).collect();
+        let mut stores: Vec<StoreId> = members
+            .filter(|member| member.role != PeerRole::Learner)
+            .map(|member| member.store)
+            .collect();
         stores.order();
         if let Some(pair) = stores.windows(2).find(|pair| pair[0] == pair[1]) {
-            let what = format!("region {region} has two voters on a store");
-            broken.push(Broken::region(Invariant::OneVoterPerStore, region, what).on(pair[0]));
+            let message = format!("region {region} has two voters on a store");
+            violations
+                .push(Broken::region(Invariant::OneVoterPerStore, region, message).on(pair[0]));
         }
     }
-    broken
+    violations
 }
 
-/// [`Invariant::JointByConfChange`]: what raft-rs counts votes by is what the region's members say.
+/// [`Invariant::JointByConfChange`]: on each peer, the configuration of raft-rs matches the members
+/// of the Region.
 fn joint_by_conf_change(cluster: &Cluster, region: RegionId) -> Vec<Broken> {
     let peers = cluster.stores().filter_map(|store| store.peer(region));
-    let strays = peers.filter(|peer| peer.is_initialized() && !peer.counts_votes_by_its_region());
-    strays
+    let mismatched =
+        peers.filter(|peer| peer.is_initialized() && !peer.counts_votes_by_its_region());
+    mismatched
         .map(|peer| {
             let store = peer.store();
-            let what = format!("raft of region {region} has other members on store {store}");
-            Broken::region(Invariant::JointByConfChange, region, what).on(store)
+            let message = format!("raft of region {region} has other members on store {store}");
+            Broken::region(Invariant::JointByConfChange, region, message).on(store)
         })
         .collect()
 }
 
-/// [`Invariant::PdNotAhead`].
+/// [`Invariant::PdNotAhead`]: PD's epoch of the Region is no newer than one that a peer has
+/// reached.
 pub(super) fn pd_not_ahead(cluster: &Cluster, region: RegionId) -> Option<Broken> {
-    let known = cluster.pd().region(region)?;
+    let in_pd = cluster.pd().region(region)?.epoch();
     let reached = cluster.ctx.checker.newest_epoch(region);
-    let is_ahead =
-        reached.version < known.epoch().version || reached.conf_ver < known.epoch().conf_ver;
-    is_ahead.then(|| {
-        let what = format!("PD knows an epoch of region {region} that no peer has reached");
-        Broken::region(Invariant::PdNotAhead, region, what)
-    })
+    if in_pd.version <= reached.version && in_pd.conf_ver <= reached.conf_ver {
+        return None;
+    }
+    let message = format!("PD knows an epoch of region {region} that no peer has reached");
+    Some(Broken::region(Invariant::PdNotAhead, region, message))
 }
 
-/// [`Invariant::EveryKeyHasRegion`]: every key lies in a region on one of the stores that reported
-/// to the recovery. Such a store may become a Tombstone right after, when it was being drained:
-/// PD's region cache is empty then. A disk that a person threw away or edited excuses a hole; so
-/// does a PD that takes a cluster without any region for one with nothing to recover (pd#5044).
+/// [`Invariant::EveryKeyHasRegion`]: after a recovery, every key is in a Region on one of the
+/// stores that reported to it. Their current state does not matter: one that was being drained may
+/// become a Tombstone right afterwards, while PD's Region cache is empty.
 fn every_key_has_region(cluster: &Cluster) -> Option<Broken> {
+    // A disk that an operator has wiped or edited excuses a hole.
     if cluster.stores().any(|store| store.has_lost_disk()) || cluster.ctx.checker.has_edits() {
         return None;
     }
-    let takes_nothing_for_well = match cluster.knobs().tiflash_reports {
-        TiflashReports::Skipped => true,
-        TiflashReports::Collected => false,
-    };
-    let counted_on = cluster.pd().recovery().progress().map(|(store, _)| store);
-    let stores = counted_on.filter_map(|store| cluster.store(store));
+
+    let reporting = cluster.pd().recovery().progress().map(|(store, _)| store);
+    let stores = reporting.filter_map(|store| cluster.store(store));
     let regions = stores.flat_map(|store| store.regions_here());
     let regions: Vec<_> = regions.filter(|region| !region.peers.is_empty()).collect();
-    if regions.is_empty() && takes_nothing_for_well {
+    // Old releases of PD find nothing to recover if no Region is left at all (pd#5044).
+    if regions.is_empty() && cluster.knobs().tiflash_reports == TiflashReports::Skipped {
         return None;
     }
+
     let ranges = regions.iter().map(|region| (region.start.clone(), region.end.clone()));
     let holes = holes(ranges);
     let hole = in_words(holes.first()?);
     Some(Broken::keys(Invariant::EveryKeyHasRegion, format!("no region has the keys {hole}")))
 }
 
-/// The stretches of keys that no range covers, in order. An empty end is unbounded.
+/// The key ranges that none of `ranges` covers, in order. An empty end is unbounded.
 pub(crate) fn holes(ranges: impl Iterator<Item = (Key, Key)>) -> Vec<(Key, Key)> {
     let mut ranges: Vec<(Key, Key)> = ranges.collect();
     ranges.order();
     let mut holes = Vec::new();
-    let mut reached = Key::default();
+    let mut covered_until = Key::default();
     for (start, end) in ranges {
-        if reached < start {
-            holes.push((reached.clone(), start));
+        if start > covered_until {
+            holes.push((covered_until.clone(), start));
         }
         if end.is_empty() {
             return holes;
         }
-        reached = reached.max(end);
+        covered_until = covered_until.max(end);
     }
-    holes.push((reached, Key::default()));
+    holes.push((covered_until, Key::default()));
     holes
 }
 
 pub(super) fn in_words((start, end): &(Key, Key)) -> String {
-    match end.is_empty() {
-        true => format!("from {start} on"),
-        false => format!("from {start} to {end}"),
-    }
+    if end.is_empty() { format!("from {start} on") } else { format!("from {start} to {end}") }
 }
 
-/// [`Invariant::OneRegionPerKey`], apart from the regions that [`replaced_while_moved`] tells of.
+/// [`Invariant::OneRegionPerKey`]: no two Regions with leaders overlap. The pairs in
+/// [`replaced_while_moved`] are excused, because the real PD causes them too.
 fn one_region_per_key(cluster: &Cluster) -> Vec<Broken> {
-    let overlaps = overlaps(cluster);
-    let is_defect = |[a, b]: &[Arc<Region>; 2]| !was_made_empty(cluster, &[a.id, b.id]);
-    let broken = |[a, b]: &[Arc<Region>; 2]| {
-        let what = format!("regions {} and {} share keys", a.id, b.id);
-        Broken::region(Invariant::OneRegionPerKey, b.id, what)
-    };
-    overlaps.iter().filter(|pair| is_defect(pair)).map(broken).collect()
+    let mut violations = Vec::new();
+    for [a, b] in overlaps(cluster) {
+        if !was_made_empty(cluster, &[a.id, b.id]) {
+            let message = format!("regions {} and {} share keys", a.id, b.id);
+            violations.push(Broken::region(Invariant::OneRegionPerKey, b.id, message));
+        }
+    }
+    violations
 }
 
-/// Regions with the same keys, one of which a recovery has made empty: the other moved to a store
-/// that had reported already, and no report had it.
+/// Pairs of overlapping Regions, of which a recovery has created one as an empty Region. The other
+/// was in no report, because it moved to a store that had already reported.
 /// PD: `unsafe_recovery_controller.go:generateCreateEmptyRegionPlan`.
 pub fn replaced_while_moved(cluster: &Cluster) -> Vec<[RegionId; 2]> {
     let pairs = overlaps(cluster).into_iter().map(|pair| pair.map(|region| region.id));
     pairs.filter(|pair| was_made_empty(cluster, pair)).collect()
 }
 
-fn was_made_empty(cluster: &Cluster, either: &[RegionId; 2]) -> bool {
-    let is_either = |event: &Event| {
-        let EventKind::EmptyRegionCreated(made) = &event.kind else { return false };
-        either.contains(&made.id)
+/// Whether either of two Regions was created as an empty replacement for lost data.
+fn was_made_empty(cluster: &Cluster, regions: &[RegionId; 2]) -> bool {
+    let creates_either = |event: &Event| {
+        let EventKind::EmptyRegionCreated(created) = &event.kind else { return false };
+        regions.contains(&created.id)
     };
-    cluster.events().iter().any(is_either)
+    cluster.events().iter().any(creates_either)
 }
 
-/// Regions with leaders that share keys. A store that was given up may run on and lead what a
-/// recovery has replaced, and one that is let in again may lead it again: they are left out.
+/// Pairs of Regions that have leaders, and overlap. Stores that were given up do not count: they
+/// may still lead Regions that a recovery has replaced.
 fn overlaps(cluster: &Cluster) -> Vec<[Arc<Region>; 2]> {
     let checker = &cluster.ctx.checker;
     let mut leaders: Vec<Arc<Region>> = cluster
@@ -194,10 +198,12 @@ fn overlaps(cluster: &Cluster) -> Vec<[Arc<Region>; 2]> {
         .filter(|store| is_in_service(cluster, store) && !checker.given_up().contains(&store.id()))
         .flat_map(|store| store.peers())
         .filter(|peer| peer.serves() && !checker.expects_two_leaders(peer.region_id()))
-        // One that was followed by another serves no more, but may not know yet.
+        // A leader of an old term no longer serves, but may not know that yet.
         .filter(|peer| checker.newest_term(peer.region_id()) <= Some(peer.term()))
         .map(|peer| peer.region().clone())
         .collect();
+
+    // Once they are sorted by start key, any overlap shows between two neighbors.
     leaders.order_by(|a, b| a.start.cmp(&b.start).then(a.id.cmp(&b.id)));
     let pairs = leaders.windows(2).filter(|pair| pair[0].id != pair[1].id);
     pairs
@@ -206,7 +212,7 @@ fn overlaps(cluster: &Cluster) -> Vec<[Arc<Region>; 2]> {
         .collect()
 }
 
-/// Whether PD counts on the store: it has a record of it, and it is not a Tombstone.
+/// Whether PD has a record of the store, and it is not a Tombstone.
 pub(super) fn is_in_service(cluster: &Cluster, store: &Store) -> bool {
     let record = cluster.pd().stores().get(&store.id());
     record.is_some_and(|record| record.state != StoreState::Tombstone)

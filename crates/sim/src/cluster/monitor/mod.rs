@@ -1,8 +1,8 @@
 //! The cluster's Prometheus: it takes a [`Sample`] every 15 s, and evaluates the alert rules on it.
 //!
-//! The monitor only reads. It has no item in the event queue and draws no random number, so a run
-//! has the same fingerprint as without it. A moment is scraped when the clock leaves it, after all
-//! its events and commands, however the run is cut into slices.
+//! The monitor only reads. It has no item in the event queue and draws no random number, so it does
+//! not affect a run's fingerprint. A time is scraped when the clock moves past it, after all its
+//! events and commands, so the samples do not depend on the steps in which time is advanced.
 
 mod rules;
 mod sample;
@@ -32,7 +32,7 @@ pub struct Alert {
     /// TiUP's ID of the node, if the rule is evaluated for each.
     pub instance: Option<String>,
     pub reading: Reading,
-    /// The first of the evaluations at which the condition has held without a break.
+    /// The time since which the condition has held at every evaluation.
     pub since: Millis,
     /// Whether it has held for [`PENDING_MS`]. Until then the alert is pending.
     pub is_firing: bool,
@@ -42,7 +42,7 @@ pub struct Alert {
 #[derive(Debug, Default)]
 pub struct Monitor {
     samples: VecDeque<Arc<Sample>>,
-    /// The durations of the last minute, by interval.
+    /// The durations observed in the last minute, one entry for each scrape interval.
     durations: VecDeque<Durations>,
     next: Millis,
 }
@@ -53,7 +53,7 @@ impl Monitor {
         self.samples.iter()
     }
 
-    /// The alerts that fired at the last evaluation, gravest first.
+    /// The alerts that fired at the last evaluation, most severe first.
     pub fn alerts(&self) -> impl Iterator<Item = &Alert> {
         self.active().iter().filter(|alert| alert.is_firing)
     }
@@ -63,7 +63,7 @@ impl Monitor {
         self.samples.back().map_or(&[], |sample| &sample.alerts)
     }
 
-    /// The sample that is so much older than the one that is being taken.
+    /// The sample that is `span_ms` older than the one that is being taken.
     fn earlier(&self, span_ms: u64) -> Option<&Sample> {
         let index = self.samples.len().checked_sub((span_ms / SCRAPE_MS) as usize)?;
         Some(&self.samples[index])
@@ -83,22 +83,24 @@ impl Cluster {
         &self.monitor
     }
 
-    /// Scrapes each due moment before `moment`, to which the clock is about to move.
+    /// Takes every sample that is due before `moment`, to which the clock is about to move.
     pub(super) fn scrape_before(&mut self, moment: Millis) {
         while self.monitor.next < moment {
             self.scrape();
         }
     }
 
+    /// Takes the next sample, evaluates the alert rules on it, and drops an expired one.
     fn scrape(&mut self) {
-        let at = self.monitor.next;
+        let scrape_time = self.monitor.next;
+        // Percentiles are computed over the last minute.
         let durations = &mut self.monitor.durations;
         durations.push_back(std::mem::take(&mut self.ctx.meters.durations));
         if MINUTE < durations.len() as u64 * SCRAPE_MS {
             durations.pop_front();
         }
         let percentiles = percentiles(durations.iter());
-        let mut sample = self.sample(at, percentiles);
+        let mut sample = self.sample(scrape_time, percentiles);
         sample.alerts = self.evaluate(&sample);
 
         let monitor = &mut self.monitor;
@@ -106,18 +108,19 @@ impl Cluster {
         if RETENTION_MS < monitor.samples.len() as u64 * SCRAPE_MS {
             monitor.samples.pop_front();
         }
-        monitor.next = at.after(SCRAPE_MS);
+        monitor.next = scrape_time.after(SCRAPE_MS);
     }
 
-    /// The alerts of a new sample. One that was active before keeps its beginning.
+    /// Evaluates all alert rules on a new sample. An alert that was already active keeps its start
+    /// time, and fires once it has been pending long enough.
     fn evaluate(&self, sample: &Sample) -> Vec<Alert> {
         let mut alerts = Vec::new();
         for rule in AlertRule::ALL.iter().copied() {
             for (instance, reading) in rule.breaches(self, sample) {
-                let mut before = self.monitor.active().iter();
-                let same = before.find(|alert| alert.rule == rule && alert.instance == instance);
-                let since = same.map_or(sample.at, |alert| alert.since);
-                let is_firing = PENDING_MS <= sample.at.since(since);
+                let previous = (self.monitor.active().iter())
+                    .find(|alert| alert.rule == rule && alert.instance == instance);
+                let since = previous.map_or(sample.at, |alert| alert.since);
+                let is_firing = sample.at.since(since) >= PENDING_MS;
                 alerts.push(Alert { rule, instance, reading, since, is_firing });
             }
         }

@@ -1,9 +1,10 @@
 //! The alert rules that the simulated metrics support. Their names, levels and thresholds are those
-//! of "TiDB Cluster Alert Rules" in TiDB's documentation.
+//! of "TiDB Cluster Alert Rules" in TiDB's documentation. A *breach* is a node, or the whole
+//! cluster, for which a rule's condition holds now.
 
 use std::sync::Arc;
 
-use super::{Abnormal, Sample, Timing};
+use super::{Abnormal, PdSample, Sample, Timing};
 use crate::base::ids::{MINUTE, SECOND, StoreId};
 use crate::base::sorted::SortedSet;
 use crate::base::store::{Engine, StoreMeta};
@@ -15,14 +16,14 @@ use crate::world::meters::Counter;
 /// The span over which the rules on counters look back.
 const SPAN_MS: u64 = 10 * MINUTE;
 
-/// The label `level` of a rule, gravest first.
+/// The label `level` of a rule, most severe first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Level {
     /// A service or a node has failed.
     Emergency,
-    /// The service suffers.
+    /// The service is impaired.
     Critical,
-    /// Something needs a look.
+    /// Something needs attention.
     Warning,
 }
 
@@ -56,7 +57,7 @@ macro_rules! rules {
         pub enum AlertRule { $(#[doc = concat!("`", $name, "`.")] $rule),* }
 
         impl AlertRule {
-            /// All of them, gravest first.
+            /// All rules, most severe first.
             pub const ALL: &[AlertRule] = &[$(AlertRule::$rule),*];
 
             /// Its name in the documentation.
@@ -131,20 +132,21 @@ impl AlertRule {
                 None => Vec::new(),
             },
             AlertRule::RegionErrors => {
-                let is_meant = |counter| matches!(counter, Counter::RegionError(_));
-                above(6_000, largest_increase(cluster, sample, is_meant))
+                let is_selected = |counter| matches!(counter, Counter::RegionError(_));
+                above(6_000, largest_increase(cluster, sample, is_selected))
             }
             AlertRule::Backoffs => {
-                let is_meant = |counter| matches!(counter, Counter::Backoff(_));
-                above(10, largest_increase(cluster, sample, is_meant))
+                let is_selected = |counter| matches!(counter, Counter::Backoff(_));
+                above(10, largest_increase(cluster, sample, is_selected))
             }
             AlertRule::Unreachable => unreachable_stores(cluster, sample),
         }
     }
 }
 
+/// A breach for the whole cluster if `count` exceeds `threshold`.
 fn above(threshold: u64, count: u64) -> Breaches {
-    if threshold < count { vec![(None, Reading::Count(count))] } else { Vec::new() }
+    if count > threshold { vec![(None, Reading::Count(count))] } else { Vec::new() }
 }
 
 fn instance(store: &StoreMeta) -> Option<String> {
@@ -155,6 +157,7 @@ fn instance(store: &StoreMeta) -> Option<String> {
 /// process too, and the monitor's own network never fails.
 fn failed_probes(cluster: &Cluster, engine: Engine) -> Breaches {
     let mut breaches = Vec::new();
+    // Skip the costly listing of TiUP's nodes in the common case.
     if cluster.stores().all(|store| store.is_running() || store.meta().engine != engine) {
         return breaches;
     }
@@ -169,7 +172,8 @@ fn failed_probes(cluster: &Cluster, engine: Engine) -> Breaches {
 /// The number of PD's members that have led in the last ten minutes.
 fn recent_pd_leaders(cluster: &Cluster, sample: &Sample) -> u64 {
     let mut leaders = SortedSet::new();
-    let earlier = cluster.monitor.samples().rev().take_while(|it| sample.at.since(it.at) < SPAN_MS);
+    let earlier =
+        cluster.monitor.samples().rev().take_while(|earlier| sample.at.since(earlier.at) < SPAN_MS);
     for sample in earlier.map(Arc::as_ref).chain([sample]) {
         if let Some(member) = sample.pd.as_ref().and_then(|pd| pd.member) {
             leaders.insert(member);
@@ -178,14 +182,13 @@ fn recent_pd_leaders(cluster: &Cluster, sample: &Sample) -> u64 {
     leaders.len() as u64
 }
 
-/// The stores' own data takes more than 80% of all disks. Other files do not count.
+/// A breach if the stores' own data takes more than 80% of all disks. Other files do not count.
 fn cluster_space(sample: &Sample) -> Breaches {
-    match &sample.pd {
-        Some(pd) if 0 < pd.capacity_mib && pd.capacity_mib * 80 < pd.used_mib * 100 => {
-            vec![(None, Reading::Percent(pd.used_mib * 100 / pd.capacity_mib))]
-        }
-        Some(_) | None => Vec::new(),
+    let Some(pd) = &sample.pd else { return Vec::new() };
+    if pd.capacity_mib == 0 || pd.used_mib * 100 <= pd.capacity_mib * 80 {
+        return Vec::new();
     }
+    vec![(None, Reading::Percent(pd.used_mib * 100 / pd.capacity_mib))]
 }
 
 /// The running TiKV stores with less than 20% of their disks available.
@@ -204,16 +207,17 @@ fn low_space(cluster: &Cluster) -> Breaches {
     breaches
 }
 
-/// The running stores that have lost more than ten leaders in 30 s. PD's counts stand in for the
-/// stores' own, which it would take a visit to every peer to get.
+/// The running stores that have lost more than ten leaders in 30 s. This uses PD's counts instead
+/// of the stores' own, which would need a visit to every peer.
 fn leader_drops(cluster: &Cluster, sample: &Sample) -> Breaches {
     let mut breaches = Vec::new();
     let before = cluster.monitor.earlier(30 * SECOND).and_then(|sample| sample.pd.as_ref());
     let (Some(before), Some(now)) = (before, &sample.pd) else { return breaches };
     for store in cluster.stores().filter(|store| store.is_running()) {
-        let [before, now] = [before, now].map(|pd| pd.leaders.get(&store.id()).map_or(0, |it| *it));
-        if now + 10 < before {
-            breaches.push((instance(store.meta()), Reading::Count(before - now)));
+        let leaders = |pd: &PdSample| pd.leaders.get(&store.id()).copied().unwrap_or(0);
+        let dropped = leaders(before).saturating_sub(leaders(now));
+        if dropped > 10 {
+            breaches.push((instance(store.meta()), Reading::Count(dropped)));
         }
     }
     breaches
@@ -225,7 +229,8 @@ fn too_long(sample: &Sample, timing: Timing) -> Option<Reading> {
     (SECOND < ms).then_some(Reading::Duration(ms))
 }
 
-/// The TiKV stores on which something takes too long. TiFlash exports metrics of other names.
+/// The TiKV stores on which the 99th percentile of a duration exceeds one second. TiFlash is left
+/// out, because its metrics have other names.
 fn slow_stores(cluster: &Cluster, sample: &Sample, timing: fn(StoreId) -> Timing) -> Breaches {
     let mut breaches = Vec::new();
     for store in cluster.stores().filter(|store| store.meta().engine == Engine::TiKv) {
@@ -236,9 +241,10 @@ fn slow_stores(cluster: &Cluster, sample: &Sample, timing: fn(StoreId) -> Timing
     breaches
 }
 
-/// Prometheus compares each type of a counter with the threshold, not their sum.
-fn largest_increase(cluster: &Cluster, sample: &Sample, is_meant: fn(Counter) -> bool) -> u64 {
-    let counters = sample.counters.keys().filter(|counter| is_meant(**counter));
+/// The largest increase of any selected counter. Prometheus compares each counter with the
+/// threshold, not their sum.
+fn largest_increase(cluster: &Cluster, sample: &Sample, is_selected: fn(Counter) -> bool) -> u64 {
+    let counters = sample.counters.keys().filter(|counter| is_selected(**counter));
     counters.map(|counter| cluster.monitor.increase(sample, *counter, SPAN_MS)).max().unwrap_or(0)
 }
 
@@ -247,7 +253,7 @@ fn unreachable_stores(cluster: &Cluster, sample: &Sample) -> Breaches {
     let mut breaches = Vec::new();
     for store in cluster.stores() {
         let count = cluster.monitor.increase(sample, Counter::Unreachable(store.id()), SPAN_MS);
-        if 10 * SPAN_MS / SECOND < count {
+        if count > 10 * SPAN_MS / SECOND {
             breaches.push((instance(store.meta()), Reading::Count(count * SECOND / SPAN_MS)));
         }
     }

@@ -1,4 +1,4 @@
-//! The metrics of one scrape.
+//! The metrics that the simulated Prometheus collects in one scrape.
 
 use super::{Alert, Timing};
 use crate::base::ids::{MINUTE, Millis, PdMemberId, StoreId};
@@ -18,7 +18,7 @@ pub struct Sample {
     pub percentiles: SortedMap<Timing, u64>,
     /// The statements that failed in the last minute, by error code.
     pub failures: SortedMap<u64, u64>,
-    /// The firing and the pending alerts, gravest first.
+    /// The firing and the pending alerts, most severe first.
     pub alerts: Vec<Alert>,
     pub(super) counters: SortedMap<Counter, u64>,
 }
@@ -77,7 +77,8 @@ impl PdSample {
 }
 
 impl Cluster {
-    /// The metrics at `at`, still without alerts. Nothing has happened between now and then.
+    /// Collects the metrics for the time `at`, without alerts. `at` may be later than the clock,
+    /// but nothing happens in between.
     pub(super) fn sample(&self, at: Millis, percentiles: SortedMap<Timing, u64>) -> Sample {
         let mut sample = Sample {
             at,
@@ -87,6 +88,7 @@ impl Cluster {
             alerts: Vec::new(),
             counters: self.counters(),
         };
+        // Failures are shown per minute, not as totals.
         for counter in sample.counters.keys() {
             if let Counter::Failure(code) = counter {
                 let count = self.monitor.increase(&sample, *counter, MINUTE);
@@ -96,7 +98,7 @@ impl Cluster {
         sample
     }
 
-    /// The meters' counters, and those that the clients and the stores keep themselves.
+    /// All counters: those of the meters, the clients' errors, and the stores' unreachable reports.
     fn counters(&self) -> SortedMap<Counter, u64> {
         let mut counters = self.ctx.meters.counters.clone();
         let mut add = |counter, count| *counters.entry(counter).or_default() += count;
@@ -116,6 +118,7 @@ impl Cluster {
         counters
     }
 
+    /// The gauges that PD exports at the time `at`: stores by state, leaders and storage.
     /// PD: `pkg/statistics/store_collection.go:observeStoreStatus`.
     fn pd_sample(&self, at: Millis) -> PdSample {
         let mut sample = PdSample {
@@ -126,10 +129,11 @@ impl Cluster {
             used_mib: 0,
             capacity_mib: 0,
         };
+
         for (id, record) in self.pd.stores() {
             let status = record.status(at);
             let kind = match status {
-                StoreStatus::Up if SLOW_SCORE <= self.slow_score(*id) => Some(Abnormal::Slow),
+                StoreStatus::Up if self.slow_score(*id) >= SLOW_SCORE => Some(Abnormal::Slow),
                 StoreStatus::Up => None,
                 StoreStatus::Disconnected if record.is_unhealthy(at) => Some(Abnormal::Unhealthy),
                 StoreStatus::Disconnected => Some(Abnormal::Disconnected),
@@ -140,6 +144,7 @@ impl Cluster {
             if let Some(kind) = kind {
                 sample.stores[kind as usize] += 1;
             }
+
             if status == StoreStatus::Tombstone {
                 continue;
             }

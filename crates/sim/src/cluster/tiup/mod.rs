@@ -1,7 +1,10 @@
-//! TiUP: its topology, and its commands as jobs. `plan` turns a command into steps, and `steps`
-//! runs them. A job that has to wait goes on in the background, as in a second terminal.
+//! TiUP, the tool that deploys and operates the cluster.
 //!
-//! TiUP runs beside PD: a machine that is cut off from PD is unreachable for it.
+//! [`Tiup`] holds the *topology*, its list of deployed nodes. Each command runs as a [`TiupJob`]:
+//! `plan` turns the command into steps, and `steps` runs them. A job that has to wait continues in
+//! the background, as in a second terminal.
+//!
+//! TiUP runs next to PD, so it cannot reach a machine that is cut off from PD.
 
 mod plan;
 mod steps;
@@ -22,7 +25,7 @@ use crate::tikv::raftstore::Store;
 use crate::world::event_queue::Scheduled;
 use steps::{Progress, Step};
 
-/// How often a waiting job looks again. TiUP: `pkg/cluster/spec/tikv.go:PreRestart`.
+/// How often a waiting job polls. TiUP: `pkg/cluster/spec/tikv.go:PreRestart`.
 const POLL_MS: u64 = 2 * SECOND;
 
 #[derive(Debug, Default)]
@@ -35,20 +38,22 @@ pub struct Tiup {
     jobs: BTreeMap<EventId, TiupJob>,
 }
 
+/// One TiUP command, running or finished.
 #[derive(Debug)]
 pub struct TiupJob {
     pub action: TiupAction,
-    /// What it has printed so far.
+    /// The lines that it has printed so far.
     pub output: Vec<String>,
     /// Stores that an upgrade leaves out, although TiUP itself would fail at them.
     pub skipped: Vec<StoreId>,
     /// How it ended; `None` while it runs.
     pub result: Option<Result<(), Refusal>>,
+    /// The event of its command.
     cause: EventId,
     steps: VecDeque<Step>,
     /// When the current step began.
     since: Millis,
-    /// The settings that it puts back when it ends, also after an error.
+    /// The settings of PD that it restores when it ends, even after an error.
     restore: Vec<Setting>,
     /// How many leaders the current store had before their eviction.
     leaders: usize,
@@ -78,7 +83,7 @@ impl Tiup {
     }
 }
 
-/// Whether `-N` names this node. Saved runs name TiFlash by its other ports.
+/// Whether `id`, a value of `-N`, names this node. Saved runs also name TiFlash by its other ports.
 fn has_id(node: &StoreMeta, id: &str) -> bool {
     node.listens_at(id) || node_id(node.engine, &node.address) == id
 }
@@ -94,14 +99,16 @@ impl Cluster {
             store.replaced_by().is_none() && !self.tiup.removed.contains(&store.id())
         };
         let mut stores: Vec<&Store> = self.stores.values().filter(is_deployed).collect();
-        // Stores that have had the same address are one node: the running or the newest one.
+        // Stores with the same address are one node. The last one inserted into the map wins: the
+        // running one, or else the newest.
         stores.order_by_key(|store| store.is_running());
         let by_address: BTreeMap<&str, &StoreMeta> =
             stores.into_iter().map(|store| (store.meta().address.as_str(), store.meta())).collect();
-        let mut found: Vec<&StoreMeta> = by_address.into_values().collect();
-        found.retain(|node| nodes.includes(Role::of(node.engine), |id| has_id(node, id)));
-        found.order_by_key(|node| node.id);
-        found
+
+        let mut selected: Vec<&StoreMeta> = by_address.into_values().collect();
+        selected.retain(|node| nodes.includes(Role::of(node.engine), |id| has_id(node, id)));
+        selected.order_by_key(|node| node.id);
+        selected
     }
 
     /// PD's record of a node, which TiUP finds by its address.
@@ -113,11 +120,13 @@ impl Cluster {
         if let Some(fault) = self.pd.silence() {
             return Err(Refusal::Pd(fault));
         }
-        let here = self.pd.stores().values().filter(|record| record.meta.address == node.address);
-        Ok(here.max_by_key(|record| record.state != StoreState::Tombstone))
+        let at_address =
+            self.pd.stores().values().filter(|record| record.meta.address == node.address);
+        // A store in service is preferred to a Tombstone that had the address before.
+        Ok(at_address.max_by_key(|record| record.state != StoreState::Tombstone))
     }
 
-    /// Begins a command that was checked.
+    /// Starts the job of a command that has passed its check, and forgets the finished jobs.
     pub(super) fn begin_tiup(&mut self, command: &TiupCommand, cause: EventId) {
         let plan = self.plan_tiup(command).expect("the command was checked");
         self.tiup.jobs.retain(|_, job| job.result.is_none());
@@ -134,7 +143,8 @@ impl Cluster {
         });
     }
 
-    /// Goes on with a job that has waited. Its end is an event, as no answer tells of it.
+    /// Continues the waiting job that the event `cause` has started. If the job ends, that is
+    /// emitted as an event, because its command has already returned.
     pub(super) fn resume_tiup(&mut self, cause: EventId) {
         let Some(job) = self.tiup.jobs.remove(&cause) else { return };
         let action = job.action.name();
@@ -146,6 +156,8 @@ impl Cluster {
         self.arm_pd();
     }
 
+    /// Runs a job until it has to wait, and schedules its next poll. If it ends instead, stores its
+    /// result and restores PD's settings.
     fn run_job(&mut self, mut job: TiupJob) {
         match self.run_steps(&mut job) {
             Ok(Progress::Waiting) => self.ctx.schedule(POLL_MS, Scheduled::TiupDue(job.cause)),
@@ -161,6 +173,8 @@ impl Cluster {
         self.tiup.jobs.insert(job.cause, job);
     }
 
+    /// Runs a job's steps until one has to wait or fails. With `--force`, errors are only printed,
+    /// except that of removing Tombstones.
     fn run_steps(&mut self, job: &mut TiupJob) -> Result<Progress, Refusal> {
         while let Some(mut step) = job.steps.pop_front() {
             match self.run_step(&mut step, job) {

@@ -1,4 +1,5 @@
-//! The steps of each TiUP command, and the errors that end it before it has changed anything.
+//! Plans the steps of each TiUP command, and finds the errors that end it before it changes
+//! anything.
 //! TiUP: `pkg/cluster/manager` and `pkg/cluster/operation`.
 
 use super::has_id;
@@ -18,6 +19,7 @@ const MAX_JOBS: usize = 16;
 
 pub(in crate::cluster) struct Plan {
     pub(super) steps: Vec<Step>,
+    /// The lost stores that an upgrade leaves out.
     pub(super) skipped: Vec<StoreId>,
 }
 
@@ -25,23 +27,31 @@ fn ids(nodes: &[&StoreMeta], engine: Engine) -> Vec<StoreId> {
     nodes.iter().filter(|node| node.engine == engine).map(|node| node.id).collect()
 }
 
-/// TiUP: `spec.go:ComponentsByStartOrder`.
+/// The stores' IDs, TiKV before TiFlash. TiUP: `spec.go:ComponentsByStartOrder`.
 fn in_start_order(nodes: &[&StoreMeta]) -> Vec<StoreId> {
     [ids(nodes, Engine::TiKv), ids(nodes, Engine::TiFlash)].concat()
 }
 
+/// Stops TiFlash, then TiKV, then PD.
 fn stop(nodes: &[&StoreMeta], pd: &[PdMemberId]) -> Vec<Step> {
-    let stores = [Engine::TiFlash, Engine::TiKv].map(|engine| Step::Stop(ids(nodes, engine)));
-    stores.into_iter().chain([Step::StopPd(pd.to_vec())]).collect()
+    vec![
+        Step::Stop(ids(nodes, Engine::TiFlash)),
+        Step::Stop(ids(nodes, Engine::TiKv)),
+        Step::StopPd(pd.to_vec()),
+    ]
 }
 
+/// Starts PD, then TiKV, then TiFlash, and waits for each to be up.
 fn start(nodes: &[&StoreMeta], pd: &[PdMemberId]) -> Vec<Step> {
-    let stores = [Engine::TiKv, Engine::TiFlash].map(|engine| ids(nodes, engine));
-    let stores = stores.into_iter().flat_map(|ids| [Step::Start(ids.clone()), Step::AwaitUp(ids)]);
-    if pd.is_empty() {
-        return stores.collect();
+    let mut steps = Vec::new();
+    if !pd.is_empty() {
+        steps.extend([Step::StartPd(pd.to_vec()), Step::AwaitPd]);
     }
-    [Step::StartPd(pd.to_vec()), Step::AwaitPd].into_iter().chain(stores).collect()
+    for engine in [Engine::TiKv, Engine::TiFlash] {
+        let stores = ids(nodes, engine);
+        steps.extend([Step::Start(stores.clone()), Step::AwaitUp(stores)]);
+    }
+    steps
 }
 
 fn restart(id: StoreId) -> [Step; 4] {
@@ -49,6 +59,7 @@ fn restart(id: StoreId) -> [Step; 4] {
 }
 
 impl Cluster {
+    /// Turns a command into the steps of its job, or refuses it.
     pub(in crate::cluster) fn plan_tiup(&self, command: &TiupCommand) -> Result<Plan, Refusal> {
         if MAX_JOBS <= self.tiup.running() {
             return Err(TiupFault::Busy.into());
@@ -57,21 +68,11 @@ impl Cluster {
             return Err(ConfigFault::NotSimulated(Unsupported::TidbProcess).into());
         }
         let all = self.tiup_nodes(&Nodes::All);
-        let members = || self.pd.members().deployed();
-        let is_unknown = |id: &&String| {
-            !is_whole_pd(id)
-                && !members().any(|member| member.address() == **id)
-                && !all.iter().any(|node| has_id(node, id))
-        };
-        if let Some(id) = command.nodes.filters().0.iter().find(is_unknown) {
-            return Err(match matches!(command.action, TiupAction::ScaleIn { .. }) {
-                true => TiupFault::NotInTopology(id.clone()).into(),
-                // TiUP ignores such an ID, which would hide a typing error here.
-                false => Refusal::UnknownAddress(id.clone()),
-            });
-        }
+        self.check_node_ids(command, &all)?;
+
         let mut nodes = self.tiup_nodes(&command.nodes);
-        let pd = Vec::from_iter(members().filter(|member| command.nodes.includes_member(*member)));
+        let members = self.pd.members().deployed();
+        let pd: Vec<_> = members.filter(|member| command.nodes.includes_member(*member)).collect();
         let mut skipped = Vec::new();
         let steps = match &command.action {
             TiupAction::Stop => stop(&nodes, &pd),
@@ -84,7 +85,7 @@ impl Cluster {
                 }
                 self.plan_rolling(&nodes, &pd, *rolling)?
             }
-            // `--force` does not cover the monitoring agents, which every machine gets anew.
+            // Even with `--force`, every machine must be reachable, to get new monitoring agents.
             // TiUP: `manager/upgrade.go:Upgrade`.
             TiupAction::Upgrade(release, rolling) => {
                 self.reach(&in_start_order(&all))?;
@@ -101,18 +102,34 @@ impl Cluster {
             TiupAction::ScaleIn { force } => {
                 [self.plan_pd_scale_in(&pd)?, self.plan_scale_in(&nodes, &all, *force)?].concat()
             }
-            TiupAction::ScaleOut(new) => self.plan_scale_out(new, &all)?,
+            TiupAction::ScaleOut(new_nodes) => self.plan_scale_out(new_nodes, &all)?,
             TiupAction::ScaleOutPd(hosts) => self.plan_pd_scale_out(hosts, &all)?,
             TiupAction::Prune { .. } => self.plan_prune(&all)?,
         };
         Ok(Plan { steps, skipped })
     }
 
+    /// Checks that each ID after `-N` names a member of PD, or one of the stores in `all`.
+    fn check_node_ids(&self, command: &TiupCommand, all: &[&StoreMeta]) -> Result<(), Refusal> {
+        let is_known = |id: &str| {
+            is_whole_pd(id)
+                || self.pd.members().deployed().any(|member| member.address() == id)
+                || all.iter().any(|node| has_id(node, id))
+        };
+        let (ids, _roles) = command.nodes.filters();
+        let Some(unknown) = ids.iter().find(|id| !is_known(id)) else { return Ok(()) };
+        if matches!(command.action, TiupAction::ScaleIn { .. }) {
+            return Err(TiupFault::NotInTopology(unknown.clone()).into());
+        }
+        // The real TiUP ignores such an ID, which would hide a typing error here.
+        Err(Refusal::UnknownAddress(unknown.clone()))
+    }
+
     fn can_restart(&self, node: &StoreMeta) -> bool {
         self.node(node.id).is_running() && self.pd.check_put_store(node).is_ok()
     }
 
-    /// TiFlash, then PD, then TiKV. TiUP: `operation/upgrade.go:Upgrade`,
+    /// Plans a rolling restart: TiFlash, then PD, then TiKV. TiUP: `operation/upgrade.go:Upgrade`,
     /// `spec.go:ComponentsByUpdateOrder`.
     fn plan_rolling(
         &self,
@@ -123,15 +140,21 @@ impl Cluster {
         if rolling.skip_restart {
             return Ok(Vec::new());
         }
-        if let Some(fault) = self.pd.silence().filter(|_| !self.pd.has_leader()) {
-            return Err(Refusal::Pd(fault));
+        if !self.pd.has_leader()
+            && let Some(error) = self.pd.silence()
+        {
+            return Err(Refusal::Pd(error));
         }
         let mut steps: Vec<Step> =
             ids(nodes, Engine::TiFlash).into_iter().flat_map(restart).collect();
         steps.extend(self.roll_pd(pd));
+
+        // Each TiKV store hands over its leaders before its restart, if another can take them.
         let tikv = ids(nodes, Engine::TiKv);
-        steps.extend((!tikv.is_empty()).then_some(Step::RaiseLimits));
-        let evicts = !rolling.force && 1 < self.tiup_nodes(&Nodes::Roles(vec![Role::Tikv])).len();
+        if !tikv.is_empty() {
+            steps.push(Step::RaiseLimits);
+        }
+        let evicts = !rolling.force && self.tiup_nodes(&Nodes::Roles(vec![Role::Tikv])).len() > 1;
         let timeout_ms = rolling.transfer_timeout_s.saturating_mul(SECOND);
         for id in tikv {
             if evicts {
@@ -148,13 +171,14 @@ impl Cluster {
         Ok(steps)
     }
 
-    /// Restarts members one after the other. If that is all of a healthy PD, it never loses its
-    /// majority, and only the change of its leader is simulated.
+    /// Plans the rolling restart of the PD members in `pd`.
     fn roll_pd(&self, pd: &[PdMemberId]) -> Vec<Step> {
         let members = self.pd.members();
+        // A healthy PD that restarts all its members never loses its majority, so only the change
+        // of its leader is simulated.
         if members.all().eq(pd.iter().copied()) && members.stopped().next().is_none() {
-            let (stop, start) = (Step::StopPd(pd.to_vec()), Step::StartPd(pd.to_vec()));
-            return vec![stop, start, Step::SyncPd, Step::AwaitPd];
+            let stop = Step::StopPd(pd.to_vec());
+            return vec![stop, Step::StartPd(pd.to_vec()), Step::SyncPd, Step::AwaitPd];
         }
         let restart = |&member: &PdMemberId| {
             [Step::StopPd(vec![member]), Step::Pause, Step::StartPd(vec![member]), Step::AwaitPd]
@@ -162,6 +186,8 @@ impl Cluster {
         pd.iter().flat_map(restart).collect()
     }
 
+    /// Plans the removal of `nodes` from the topology `all`. They are deleted in PD, and with
+    /// `force` also destroyed at once.
     /// TiUP: `operation/scale_in.go:ScaleInCluster`, `manager/scale_in.go:ScaleIn`.
     fn plan_scale_in(
         &self,
@@ -174,9 +200,11 @@ impl Cluster {
         }
         let leaving = in_start_order(nodes);
         if force {
-            let each = leaving.iter().flat_map(|id| [Step::Delete(*id), Step::Destroy(*id)]);
-            return Ok(each.chain([Step::Forget(leaving.clone())]).collect());
+            let steps = leaving.iter().flat_map(|id| [Step::Delete(*id), Step::Destroy(*id)]);
+            return Ok(steps.chain([Step::Forget(leaving.clone())]).collect());
         }
+
+        // If PD would refuse the first store, the command fails before it changes anything.
         if let Some(first) = leaving.first()
             && let Some(record) = self.record_of_node(self.node(*first).meta())?
         {
@@ -184,19 +212,24 @@ impl Cluster {
         }
         let mut staying = in_start_order(all);
         staying.retain(|id| !leaving.contains(id));
-        let last = [Step::MarkScaledIn(leaving.clone()), Step::RefreshConfig(staying)];
-        Ok(leaving.into_iter().map(Step::Delete).chain(last).collect())
+        let final_steps = [Step::MarkScaledIn(leaving.clone()), Step::RefreshConfig(staying)];
+        Ok(leaving.into_iter().map(Step::Delete).chain(final_steps).collect())
     }
 
-    /// Members of PD leave before the stores do. TiUP: `operation/scale_in.go:ScaleInCluster`.
+    /// Plans the removal of PD members, which leave before the stores do. At least one must stay.
+    /// TiUP: `operation/scale_in.go:ScaleInCluster`.
     fn plan_pd_scale_in(&self, leaving: &[PdMemberId]) -> Result<Vec<Step>, Refusal> {
         if self.pd.members().deployed().all(|member| leaving.contains(&member)) {
             return Err(TiupFault::LastPd.into());
         }
-        Ok(leaving.iter().flat_map(|it| [Step::DeletePd(*it), Step::DestroyPd(*it)]).collect())
+        Ok(leaving
+            .iter()
+            .flat_map(|member| [Step::DeletePd(*member), Step::DestroyPd(*member)])
+            .collect())
     }
 
-    /// Each new member gets a free name of the simulation: that of its host, if it is one.
+    /// Plans the addition of a PD member on each host. The simulation has a fixed set of member
+    /// names: a host with such a name gets that member, any other host the first free one.
     fn plan_pd_scale_out(
         &self,
         hosts: &[String],
@@ -209,7 +242,8 @@ impl Cluster {
             let named = PdMemberId::possible().find(|member| member.name() == *host);
             let free = PdMemberId::possible().find(|member| !taken.contains(member));
             let member = named.or(free).ok_or(ConfigFault::NotSimulated(Unsupported::PdMember))?;
-            if members.deployed().any(|it| it == member) || steps.contains(&Step::JoinPd(member)) {
+            let is_deployed = members.deployed().any(|deployed| deployed == member);
+            if is_deployed || steps.contains(&Step::JoinPd(member)) {
                 return Err(TiupFault::PortConflict(Role::Pd, member.address()).into());
             }
             // etcd adds a member only while all others answer. etcd: `server.go:mayAddMember`.
@@ -223,38 +257,45 @@ impl Cluster {
         Ok(steps)
     }
 
-    /// The new nodes run before the old ones are contacted.
+    /// Plans the addition of stores. The new nodes start before the old ones are contacted.
     /// TiUP: `manager/builder.go:buildScaleOutTask`.
-    fn plan_scale_out(&self, new: &[NewNode], all: &[&StoreMeta]) -> Result<Vec<Step>, Refusal> {
+    fn plan_scale_out(
+        &self,
+        new_nodes: &[NewNode],
+        all: &[&StoreMeta],
+    ) -> Result<Vec<Step>, Refusal> {
         let mut taken: Vec<&str> = all.iter().map(|node| node.address.as_str()).collect();
-        for NewNode { engine, address, .. } in new {
+        for NewNode { engine, address, .. } in new_nodes {
             if taken.contains(&address.as_str()) {
                 return Err(TiupFault::PortConflict(Role::of(*engine), address.clone()).into());
             }
             taken.push(address);
         }
-        if let Some(fault) = self.pd.silence() {
-            return Err(Refusal::Pd(fault));
+
+        if let Some(error) = self.pd.silence() {
+            return Err(Refusal::Pd(error));
         }
-        let stores = new.iter().map(|node| self.new_store(node)).collect();
+        let stores = new_nodes.iter().map(|node| self.new_store(node)).collect();
         self.check_growth(&Command::AddStores(stores)).map_err(Refusal::Limit)?;
-        Ok(vec![Step::Deploy(new.to_vec()), Step::RefreshConfig(in_start_order(all))])
+        Ok(vec![Step::Deploy(new_nodes.to_vec()), Step::RefreshConfig(in_start_order(all))])
     }
 
-    /// Only nodes that TiUP itself has scaled in count, but PD then erases every Tombstone.
+    /// Plans `prune`: destroys the nodes that TiUP has scaled in and that are Tombstones by now. PD
+    /// then erases every Tombstone, not only these.
     /// TiUP: `manager/destroy.go:DestroyTombstone`.
     fn plan_prune(&self, all: &[&StoreMeta]) -> Result<Vec<Step>, Refusal> {
         if self.tiup.scaled_in.is_empty() {
             return Ok(Vec::new());
         }
-        let mut done = Vec::new();
+        let mut tombstones = Vec::new();
         for node in all.iter().filter(|node| self.tiup.is_scaled_in(node)) {
-            let missing = || TiupFault::NoStore(node.address.clone());
-            if self.record_of_node(node)?.ok_or_else(missing)?.state == StoreState::Tombstone {
-                done.push(node.id);
+            let record = self.record_of_node(node)?;
+            let record = record.ok_or_else(|| TiupFault::NoStore(node.address.clone()))?;
+            if record.state == StoreState::Tombstone {
+                tombstones.push(node.id);
             }
         }
-        let last = [Step::Forget(done.clone()), Step::RemoveTombstone];
-        Ok(done.into_iter().map(Step::Destroy).chain(last).collect())
+        let final_steps = [Step::Forget(tombstones.clone()), Step::RemoveTombstone];
+        Ok(tombstones.into_iter().map(Step::Destroy).chain(final_steps).collect())
     }
 }

@@ -1,4 +1,5 @@
-//! The steps of TiUP's jobs. Each acts through the commands that an operator has, too.
+//! Runs the steps of TiUP's jobs; a *job* is one running TiUP command. The steps change the cluster
+//! only through commands that an operator has, too. A step that has to wait is polled again.
 
 use super::TiupJob;
 use crate::base::ids::{EventId, Millis, PdMemberId, SECOND, StoreId};
@@ -14,6 +15,13 @@ use crate::tikv::raftstore::Store;
 
 /// How long a process may take to open its port. TiUP: `--wait-timeout`.
 const START_TIMEOUT_MS: u64 = 120 * SECOND;
+
+/// After a restart, TiUP waits for a store's leaders only if it had at least so many.
+const MIN_LEADERS_TO_AWAIT: usize = 200;
+/// TiUP stops waiting for them if their number has not changed for so long.
+const LEADERS_STALLED_MS: u64 = 10 * SECOND;
+/// It stops waiting in any case after so long.
+const LEADERS_TIMEOUT_MS: u64 = 400 * SECOND;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Step {
@@ -34,8 +42,11 @@ pub(super) enum Step {
     SyncPd,
     /// Waits for an election, if one is under way.
     AwaitPd,
+    /// Switches all processes to a release.
     Install(Release),
+    /// Raises PD's schedule limits until the job ends.
     RaiseLimits,
+    /// Adds an evict-leader scheduler for a store.
     Evict {
         id: StoreId,
         timeout_ms: u64,
@@ -45,7 +56,8 @@ pub(super) enum Step {
         timeout_ms: u64,
     },
     EndEviction(StoreId),
-    /// `last` is the store's number of leaders, and since when it has had them.
+    /// Waits for a restarted store to get its leaders back. `last` is the number that it had at the
+    /// last poll, and since when.
     AwaitLeaders {
         id: StoreId,
         last: Option<(usize, Millis)>,
@@ -59,6 +71,7 @@ pub(super) enum Step {
     Forget(Vec<StoreId>),
     RemoveTombstone,
     Deploy(Vec<NewNode>),
+    /// Rewrites the nodes' configuration, which only needs their machines to be reachable.
     RefreshConfig(Vec<StoreId>),
 }
 
@@ -67,19 +80,23 @@ pub(super) enum Progress {
     Waiting,
 }
 
-/// The nodes of a component are handled in parallel, so an error does not keep the others back.
+/// Runs `run` for all items, and returns the first error. TiUP handles the nodes of a component in
+/// parallel, so one error does not stop the others.
 fn in_parallel<T>(items: &[T], run: impl FnMut(&T) -> Result<(), Refusal>) -> Result<(), Refusal> {
     let results: Vec<_> = items.iter().map(run).collect();
     results.into_iter().collect()
 }
 
 impl Cluster {
+    /// Runs one step of a job, or polls it again. Returns whether it is done, or has to wait.
     pub(super) fn run_step(
         &mut self,
         step: &mut Step,
         job: &mut TiupJob,
     ) -> Result<Progress, Refusal> {
-        let (cause, waited) = (job.cause, self.ctx.now.since(job.since));
+        let cause = job.cause;
+        let waited = self.ctx.now.since(job.since);
+        // `late` is a node that is not up yet.
         let await_start = |late: Option<String>| match late {
             None => Ok(Progress::Done),
             Some(_) if waited < START_TIMEOUT_MS => Ok(Progress::Waiting),
@@ -150,7 +167,8 @@ impl Cluster {
         Ok(Progress::Done)
     }
 
-    /// Like [`Cluster::apply`], but as a part of the command `cause`.
+    /// Checks and executes a command like [`Cluster::apply`], but as a part of the TiUP command
+    /// `cause`, without an event of its own.
     pub(super) fn attempt(
         &mut self,
         command: impl Into<Command>,
@@ -162,10 +180,14 @@ impl Cluster {
         Ok(())
     }
 
-    /// The store on a node's machine, which has another ID after a start on an empty disk.
+    /// The store that is now on the machine of store `id`. It has another ID after a start on an
+    /// empty disk.
     pub(super) fn node(&self, id: StoreId) -> &Store {
         let store = self.stores.get(&id).expect("no store leaves the simulation");
-        store.replaced_by().filter(|by| *by != id).map_or(store, |by| self.node(by))
+        match store.replaced_by() {
+            Some(successor) if successor != id => self.node(successor),
+            Some(_) | None => store,
+        }
     }
 
     fn node_id(&self, id: StoreId) -> String {
@@ -174,18 +196,23 @@ impl Cluster {
     }
 
     fn host(&self, id: StoreId) -> String {
-        host_and_port(&self.node(id).meta().address).0.to_owned()
+        let (host, _port) = host_and_port(&self.node(id).meta().address);
+        host.to_owned()
     }
 
     fn id_in_pd(&self, id: StoreId) -> Result<Option<StoreId>, Refusal> {
         Ok(self.record_of_node(self.node(id).meta())?.map(|record| record.meta.id))
     }
 
+    /// Checks that TiUP reaches the machines of these stores. It runs next to PD.
     pub(in crate::cluster) fn reach(&self, ids: &[StoreId]) -> Result<(), Refusal> {
-        let cut_off = ids.iter().find(|id| !self.ctx.network.carries(**id, Node::Pd));
-        cut_off.map_or(Ok(()), |id| Err(TiupFault::Unreachable(self.host(*id)).into()))
+        match ids.iter().find(|id| !self.ctx.network.carries(**id, Node::Pd)) {
+            Some(cut_off) => Err(TiupFault::Unreachable(self.host(*cut_off)).into()),
+            None => Ok(()),
+        }
     }
 
+    /// Stops a store over SSH, unless it is already stopped.
     fn stop_node(&mut self, id: StoreId, job: &mut TiupJob) -> Result<(), Refusal> {
         self.reach(&[id])?;
         if !self.node(id).has_process() {
@@ -195,7 +222,8 @@ impl Cluster {
         self.attempt(Command::StopStores(vec![self.node(id).id()]), job.cause)
     }
 
-    /// A store that PD refuses fails at once and with its own error, not after TiUP's timeout.
+    /// Starts a store over SSH, unless it already runs. If PD refuses it, this fails at once with
+    /// PD's error, and not after TiUP's timeout.
     fn start_node(&mut self, id: StoreId, job: &mut TiupJob) -> Result<(), Refusal> {
         self.reach(&[id])?;
         // Another command may have destroyed the node since this one began.
@@ -209,7 +237,7 @@ impl Cluster {
         self.attempt(Command::StartStores(vec![self.node(id).id()]), job.cause)
     }
 
-    /// A leader that is told to stop gives up its lease first, so that another takes over at once.
+    /// Stops members of PD. A leader gives up its lease first, so that another takes over at once.
     /// PD: `server/server.go:campaignLeader`.
     fn stop_pd(&mut self, members: &[PdMemberId], job: &mut TiupJob) -> Result<(), Refusal> {
         let (leaving, staying): (Vec<_>, Vec<_>) =
@@ -217,17 +245,23 @@ impl Cluster {
         if leaving.is_empty() {
             return Ok(());
         }
-        let has_leader = self.pd.leader().is_some_and(|leader| leaving.contains(&leader));
-        if has_leader && self.pd.is_serving() && !staying.is_empty() {
+        let stops_leader = self.pd.leader().is_some_and(|leader| leaving.contains(&leader));
+        if stops_leader && self.pd.is_serving() && !staying.is_empty() {
             self.attempt(PdCommand::ResignPdLeader, job.cause)?;
         }
-        job.output.extend(leaving.iter().map(|it| format!("Stopping instance {}", it.address())));
+        for member in &leaving {
+            job.output.push(format!("Stopping instance {}", member.address()));
+        }
         self.attempt(PdCommand::StopMembers(leaving), job.cause)
     }
 
+    /// Starts those of PD's `members` that are stopped. Fails if one does not come up.
     fn start_pd(&mut self, members: &[PdMemberId], job: &mut TiupJob) -> Result<(), Refusal> {
-        let stopped = Vec::from_iter(self.pd.members().stopped().filter(|it| members.contains(it)));
-        job.output.extend(stopped.iter().map(|it| format!("Starting instance {}", it.address())));
+        let stopped: Vec<PdMemberId> =
+            self.pd.members().stopped().filter(|member| members.contains(member)).collect();
+        for member in &stopped {
+            job.output.push(format!("Starting instance {}", member.address()));
+        }
         if !stopped.is_empty() {
             self.attempt(PdCommand::StartMembers(stopped), job.cause)?;
         }
@@ -238,14 +272,15 @@ impl Cluster {
         }
     }
 
-    /// A member that PD no longer has is no error. TiUP: `pdapi.go:DelPD`.
+    /// Deletes a member of PD, unless it is already gone. A leader resigns at the first call, when
+    /// `waited_ms` is 0, and is deleted at the next poll. TiUP: `pdapi.go:DelPD`.
     fn delete_pd(
         &mut self,
         member: PdMemberId,
-        waited: u64,
+        waited_ms: u64,
         cause: EventId,
     ) -> Result<Progress, Refusal> {
-        if self.pd.leader() == Some(member) && waited == 0 {
+        if self.pd.leader() == Some(member) && waited_ms == 0 {
             self.attempt(PdCommand::ResignPdLeader, cause)?;
             return Ok(Progress::Waiting);
         }
@@ -260,7 +295,8 @@ impl Cluster {
         StoreMeta { id: self.pd.next_store_id(), engine, address, labels }
     }
 
-    /// The topology is saved before the start, so a node that PD refuses stays in it.
+    /// Adds a store to the topology and starts it. TiUP saves the topology first, so a node that PD
+    /// refuses stays in it.
     fn deploy(&mut self, node: &NewNode, job: &mut TiupJob) -> Result<(), Refusal> {
         let meta = self.new_store(node);
         if self.stores.contains_key(&meta.id) {
@@ -271,26 +307,31 @@ impl Cluster {
         self.start_node(meta.id, job)
     }
 
+    /// Removes a node from the topology, with every store that has had its address.
     fn forget_node(&mut self, id: StoreId) {
         let address = self.node(id).meta().address.clone();
-        let here = self.stores.values().filter(|store| store.meta().address == address);
-        self.tiup.removed.extend(here.map(Store::id));
+        let at_address = self.stores.values().filter(|store| store.meta().address == address);
+        self.tiup.removed.extend(at_address.map(Store::id));
         self.tiup.scaled_in.remove(&address);
     }
 
+    /// Runs `store remove-tombstone`, and fails if PD keeps any because they still have Regions.
     fn erase_tombstones(&mut self, cause: EventId) -> Result<(), Refusal> {
         self.attempt(PdCommand::RemoveTombstone, cause)?;
-        let left = self.pd.stores().values().filter(|record| record.state == StoreState::Tombstone);
-        let left: Vec<StoreId> = left.map(|record| record.meta.id).collect();
-        if left.is_empty() { Ok(()) } else { Err(Refusal::TombstonesHoldRegions(left)) }
+        let remaining =
+            self.pd.stores().values().filter(|record| record.state == StoreState::Tombstone);
+        let remaining: Vec<StoreId> = remaining.map(|record| record.meta.id).collect();
+        if remaining.is_empty() { Ok(()) } else { Err(Refusal::TombstonesHoldRegions(remaining)) }
     }
 
-    /// Even a limit that an operator has set to 0 is raised.
+    /// Raises PD's leader and Region schedule limits for a rolling restart, and notes the old
+    /// values for the end of the job. Even a limit that an operator has set to 0 is raised.
     /// TiUP: `operation/upgrade.go:increaseScheduleLimit`.
     fn raise_limits(&mut self, job: &mut TiupJob) {
         let config = *self.pd.config();
-        let mut raise = |setting: fn(u64) -> Setting, old: u64, by: u64| {
-            let new = old.max(old.saturating_add(by).min(2 * by));
+        // A limit grows by `step`, up to twice `step`. A higher limit stays as it is.
+        let mut raise = |setting: fn(u64) -> Setting, old: u64, step: u64| {
+            let new = old.saturating_add(step).min(2 * step).max(old);
             if self.attempt(PdCommand::Set(setting(new)), job.cause).is_ok() {
                 job.restore.push(setting(old));
             }
@@ -299,24 +340,30 @@ impl Cluster {
         raise(Setting::RegionScheduleLimit, config.region_schedule_limit, 512);
     }
 
-    /// TiUP reads the store's own metrics, not PD's count. TiUP: `spec/tikv.go:genLeaderCounter`.
+    /// The number of leaders on a store; `None` if it does not answer. TiUP reads the store's own
+    /// metrics, not PD's count. TiUP: `spec/tikv.go:genLeaderCounter`.
     fn leader_count(&self, id: StoreId) -> Option<usize> {
         let store = self.node(id);
         let answers = store.is_running() && !self.is_paused(id) && self.reach(&[id]).is_ok();
         answers.then(|| store.peers().filter(|peer| peer.is_leader()).count())
     }
 
+    /// Starts to evict a store's leaders before its restart, and notes in the job how many it had.
     /// TiUP: `spec/tikv.go:PreRestart`, `pdapi.go:EvictStoreLeader`.
     fn evict(&mut self, id: StoreId, job: &mut TiupJob) -> Result<(), Refusal> {
         let count = self.leader_count(id).ok_or_else(|| TiupFault::NoLeaderCount(self.host(id)))?;
         job.leaders = 0;
-        let Some(store) = self.id_in_pd(id)?.filter(|_| 0 < count) else { return Ok(()) };
+        let Some(store) = self.id_in_pd(id)? else { return Ok(()) };
+        if count == 0 {
+            return Ok(());
+        }
         job.leaders = count;
         job.output.push(format!("Evicting {count} leaders from store {}...", self.node_id(id)));
         self.attempt(PdCommand::AddScheduler(Scheduler::EvictLeader(store)), job.cause)
     }
 
-    /// An eviction that an operator has added ends, too. TiUP: `pdapi.go:RemoveStoreEvict`.
+    /// Removes a store's evict-leader scheduler, even one that an operator has added.
+    /// TiUP: `pdapi.go:RemoveStoreEvict`.
     fn end_eviction(&mut self, id: StoreId, cause: EventId) -> Result<(), Refusal> {
         let store = self.id_in_pd(id)?.ok_or_else(|| TiupFault::NoStore(self.node_id(id)))?;
         match self.attempt(PdCommand::RemoveScheduler(Scheduler::EvictLeader(store)), cause) {
@@ -325,7 +372,9 @@ impl Cluster {
         }
     }
 
-    /// A store with many leaders gets two thirds of them back first, as long as they keep coming.
+    /// Waits until a restarted store has two thirds of its leaders back, as long as they keep
+    /// coming.
+    /// `last` keeps the count of the previous poll, and when it last changed.
     /// TiUP: `pdapi.go:RecoverStoreLeader`.
     fn await_leaders(
         &self,
@@ -333,13 +382,17 @@ impl Cluster {
         last: &mut Option<(usize, Millis)>,
         job: &TiupJob,
     ) -> Progress {
-        let (now, count) = (self.ctx.now, self.leader_count(id).unwrap_or_default());
-        let changed = last.filter(|(last, _)| *last == count).map_or(now, |(_, at)| at);
-        *last = Some((count, changed));
-        let gives_up = 10 * SECOND <= now.since(changed) || 400 * SECOND <= now.since(job.since);
-        match job.leaders < 200 || job.leaders * 2 / 3 <= count || gives_up {
-            true => Progress::Done,
-            false => Progress::Waiting,
-        }
+        let now = self.ctx.now;
+        let count = self.leader_count(id).unwrap_or_default();
+        let changed_at = match *last {
+            Some((last_count, changed_at)) if last_count == count => changed_at,
+            Some(_) | None => now,
+        };
+        *last = Some((count, changed_at));
+
+        let has_enough = job.leaders < MIN_LEADERS_TO_AWAIT || count >= job.leaders * 2 / 3;
+        let gives_up = now.since(changed_at) >= LEADERS_STALLED_MS
+            || now.since(job.since) >= LEADERS_TIMEOUT_MS;
+        if has_enough || gives_up { Progress::Done } else { Progress::Waiting }
     }
 }

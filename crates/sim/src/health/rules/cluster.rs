@@ -1,4 +1,5 @@
-//! Rules on PD, on the stores, and on the connections between them.
+//! Health rules for PD, the stores, and the connections between them. Each rule passes the faults
+//! that it finds to `sink`, as cases.
 
 use super::{Case, Sink};
 use crate::base::ids::{MINUTE, StoreId};
@@ -13,23 +14,26 @@ use crate::proto::tiup::host_and_port;
 /// A recovery has at most seven stages, and each usually takes two store heartbeats of 10 s.
 const USUAL_RECOVERY_MS: u64 = 3 * MINUTE;
 
-/// Reports PD's absence, its recovery, and the settings that hold it back.
+/// Reports problems of PD itself, the state of unsafe recovery, and settings that stop scheduling.
+/// `has_lost_majority` says whether any Region has lost its majority.
 pub(super) fn pd<'a>(cluster: &'a Facts<'a>, has_lost_majority: bool, sink: Sink<'_, 'a>) {
     if cluster.is_pd_serving == Some(false) && !cluster.is_pd_handing_over {
         sink(Case::new(Code::PdUnavailable).with(HealthIssue::PdSilent));
     }
     match cluster.pd_members {
-        Some((up, all)) if 2 * up <= all && !cluster.has_pd_leader => {
+        Some((up, total)) if 2 * up <= total && !cluster.has_pd_leader => {
             sink(Case::new(Code::PdNoMajority))
         }
-        Some((up, all)) if up < all => sink(Case::new(Code::PdMemberDown)),
+        Some((up, total)) if up < total => sink(Case::new(Code::PdMemberDown)),
         Some(_) | None => {}
     }
     if cluster.is_pd_new {
         sink(Case::new(Code::PdLeaderNew));
     }
+
     match &cluster.recovery {
         Some(recovery) if recovery.stage.is_running() => running(cluster, recovery, sink),
+        // A failed recovery matters only while there may be something left to recover.
         Some(failed @ RecoveryFacts { stage: RecoveryStage::Failed, .. })
             if has_lost_majority || !cluster.knows_regions || has_members_left(cluster, failed) =>
         {
@@ -42,19 +46,21 @@ pub(super) fn pd<'a>(cluster: &'a Facts<'a>, has_lost_majority: bool, sink: Sink
         }
         Some(_) | None => {}
     }
+
     let scheduling = &cluster.scheduling;
     // A recovery halts scheduling in any case.
     if scheduling.is_halted == Some(true) && !cluster.is_recovering() {
         sink(Case::new(Code::SchedulingHalted));
     }
-    if [scheduling.leader_limit, scheduling.region_limit, scheduling.replica_limit]
-        .contains(&Some(0))
-    {
+    let limits = [scheduling.leader_limit, scheduling.region_limit, scheduling.replica_limit];
+    if limits.contains(&Some(0)) {
         sink(Case::new(Code::LimitZero));
     }
     if scheduling.evicts == Some(true) {
         sink(Case::new(Code::EvictLeader));
-        scheduling.evicted.iter().for_each(|store| sink(Case::on_store(Code::EvictLeader, *store)));
+        for store in &scheduling.evicted {
+            sink(Case::on_store(Code::EvictLeader, *store));
+        }
     }
 }
 
@@ -64,58 +70,75 @@ fn has_members_left(cluster: &Facts<'_>, recovery: &RecoveryFacts) -> bool {
     members.any(|peer| recovery.named.contains(&peer.store))
 }
 
-/// PD waits for a report of every store that it has in service and that was not named.
+/// Reports a running recovery. It hangs if it is overdue or waits for a dead store: PD needs a
+/// report from every store in service that the command did not name.
 /// PD: `unsafe_recovery_controller.go:CollectReport`.
 fn running<'a>(cluster: &'a Facts<'a>, recovery: &RecoveryFacts, sink: Sink<'_, 'a>) {
     let is_silent = |id: &StoreId| cluster.stores.get(id).is_some_and(StoreFacts::is_silent);
     let dead: Vec<StoreId> = recovery.awaited.iter().copied().filter(is_silent).collect();
     let is_overdue = recovery.lasted_ms.is_some_and(|ms| ms > USUAL_RECOVERY_MS);
-    let (code, stores) = match (dead.is_empty(), is_overdue) {
-        (false, _) => (Code::RecoveryHangs, dead.as_slice()),
-        (true, true) => (Code::RecoveryHangs, recovery.awaited.as_slice()),
-        (true, false) => (Code::RecoveryRunning, &[][..]),
+    let (code, blocking_stores) = if !dead.is_empty() {
+        (Code::RecoveryHangs, dead.as_slice())
+    } else if is_overdue {
+        (Code::RecoveryHangs, recovery.awaited.as_slice())
+    } else {
+        (Code::RecoveryRunning, [].as_slice())
     };
+
     sink(Case::new(code).with(HealthIssue::RecoveryRuns(recovery.stage)));
-    stores.iter().for_each(|store| sink(Case::on_store(code, *store)));
+    for store in blocking_stores {
+        sink(Case::on_store(code, *store));
+    }
 }
 
-/// Reports the stores that are out of service, leaving, or short of space.
+/// Reports the stores that are down, misconfigured, leaving, slow or short of space.
+/// `has_lost_majority` says whether any Region has lost its majority, and so needs a recovery.
 pub(super) fn stores<'a>(cluster: &'a Facts<'a>, has_lost_majority: bool, sink: Sink<'_, 'a>) {
     for (&id, store) in &cluster.stores {
         let mut report =
             |code, issue: Option<HealthIssue>| sink(Case::on_store(code, id).with(issue));
-        let runs = store.runs() == Some(true);
+        let is_running = store.runs() == Some(true);
+
         if store.is_silent() {
             let issue = HealthIssue::HeartbeatStale { store: id, silent_ms: store.silent_ms };
             report(Code::StoreDown, Some(issue));
-        } else if !store.is_removed() && store.process.is_some_and(|it| it != Process::Running) {
+        } else if !store.is_removed()
+            && store.process.is_some_and(|process| process != Process::Running)
+        {
             report(Code::StoreDown, None);
         }
-        let host = host_and_port(&store.meta.address).0;
+
+        let (host, _port) = host_and_port(&store.meta.address);
         if !store.is_removed() && ["0.0.0.0", "[::]"].contains(&host) {
             report(Code::AddressUnusable, None);
         }
-        if store.record == Record::Missing && runs {
+        if store.record == Record::Missing && is_running {
             report(Code::StoreUnregistered, None);
         }
         if store.status() == Some(StoreStatus::Offline) {
             report(Code::StoreOffline, None);
             // A recovery ends by clearing PD's Region cache, so that the store looks empty.
             // PD: `cluster.go:checkStore`.
-            if runs && !store.is_destroyed && (has_lost_majority || cluster.is_recovering()) {
+            if is_running && !store.is_destroyed && (has_lost_majority || cluster.is_recovering()) {
                 report(Code::OfflineAtRisk, Some(HealthIssue::OfflineStoreAtRisk(id)));
             }
         }
-        if runs && store.slow_score >= Some(SLOW_SCORE) {
+
+        if !is_running {
+            continue;
+        }
+        if store.slow_score.is_some_and(|score| score >= SLOW_SCORE) {
             report(Code::StoreSlow, None);
         }
-        match store.space.filter(|_| runs) {
+        match store.space {
             Some(Space::Full) => report(Code::DiskFull, Some(HealthIssue::DiskFull(id))),
             Some(Space::Low) => report(Code::LowSpace, None),
             Some(Space::Enough) if store.is_past_space_ratio => report(Code::LowSpace, None),
             Some(Space::Enough) | None => {}
         }
     }
+
+    // TiUP's list may show nodes that are not among the stores.
     for state in &cluster.node_states {
         match state {
             StoreStatus::Disconnected | StoreStatus::Down => sink(Case::new(Code::StoreDown)),
@@ -132,16 +155,20 @@ pub(super) fn connections<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
             Node::Store(store) => Some(*store),
             Node::Pd => None,
         });
+        // A cut link only matters while both of its ends run.
         if stores.clone().all(|store| cluster.runs(store) == Some(true)) {
             stores.for_each(|store| sink(Case::on_store(Code::NetworkFault, store)));
         }
     }
+
     for lookup in &cluster.lookups {
         let store = lookup.target;
         if !lookup.is_blacklisted {
-            let is_in_vain = cluster.record(store) == Record::Missing;
-            let issue = is_in_vain.then_some(HealthIssue::LookedUpInVain { by: lookup.by, store });
-            sink(Case::on_store(Code::AddressLookup, store).with(issue));
+            let mut case = Case::on_store(Code::AddressLookup, store);
+            if cluster.record(store) == Record::Missing {
+                case = case.with(HealthIssue::LookedUpInVain { by: lookup.by, store });
+            }
+            sink(case);
         } else if cluster.stores.get(&store).is_some_and(StoreFacts::is_up) {
             sink(Case::on_store(Code::StoreBlacklisted, store));
         }

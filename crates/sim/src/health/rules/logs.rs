@@ -1,4 +1,5 @@
-//! Rules on log messages. A log is history, so each rule asks whether its message still holds.
+//! Health rules for log messages. A log shows the past, so each rule checks whether the fault
+//! behind a message still exists. A [`LogMatch`] stands for all lines of a file with one message.
 
 use std::collections::BTreeSet;
 
@@ -23,17 +24,21 @@ pub(super) struct Evidence {
 }
 
 impl Evidence {
+    /// Collects the unreachable stores, destroyed peers and canceled snapshots that the logs show
+    /// to be current.
     pub(super) fn of(cluster: &Facts<'_>) -> Evidence {
         let mut evidence = Evidence::default();
-        for sighting in cluster.sightings.unwrap_or_default() {
-            if let Some(Code::NetworkFault | Code::StoreBlacklisted) = code(cluster, sighting) {
-                evidence.unreachable.extend(sighting.message.store());
+        for log_match in cluster.sightings.unwrap_or_default() {
+            if let Some(Code::NetworkFault | Code::StoreBlacklisted) = code(cluster, log_match) {
+                evidence.unreachable.extend(log_match.message.store());
             }
-            let region = sighting.message.region().filter(|_| repeats(sighting));
-            if let Message::DestroyedPeer(_) = sighting.message {
-                evidence.destroyed.extend(region);
-            } else if let Message::SnapshotCanceled(_) = sighting.message {
-                evidence.canceled.extend(region);
+            if !repeats(log_match) {
+                continue;
+            }
+            if let Message::DestroyedPeer(region) = log_match.message {
+                evidence.destroyed.insert(region);
+            } else if let Message::SnapshotCanceled(region) = log_match.message {
+                evidence.canceled.insert(region);
             }
         }
         evidence
@@ -52,49 +57,57 @@ impl Evidence {
     }
 }
 
+/// Reports each message of the logs as a case of the finding that it is evidence of.
 pub(super) fn check<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
-    for (at, sighting) in cluster.sightings.unwrap_or_default().iter().enumerate() {
-        let Some(code) = code(cluster, sighting) else { continue };
+    for (index, log_match) in cluster.sightings.unwrap_or_default().iter().enumerate() {
+        let Some(code) = code(cluster, log_match) else { continue };
         let table =
-            if let Message::TiflashNotReady(id) = sighting.message { Some(id) } else { None };
-        let store = sighting.message.store();
-        sink(Case { store, table, sighting: Some((at, sighting)), ..Case::new(code) });
+            if let Message::TiflashNotReady(id) = log_match.message { Some(id) } else { None };
+        let store = log_match.message.store();
+        sink(Case { store, table, sighting: Some((index, log_match)), ..Case::new(code) });
     }
 }
 
-/// Whether the message goes on until the end of its log.
-fn lasts(sighting: &Sighting) -> bool {
-    let times = sighting.last_ms.zip(sighting.log_end_ms);
-    times.is_none_or(|(last, end)| end.saturating_sub(last) <= QUIET_MS)
+/// Whether the message continues until the end of its log. Without timestamps, it is assumed to.
+fn lasts(log_match: &Sighting) -> bool {
+    let (Some(last), Some(end)) = (log_match.last_ms, log_match.log_end_ms) else { return true };
+    end.saturating_sub(last) <= QUIET_MS
 }
 
-fn repeats(sighting: &Sighting) -> bool {
-    sighting.count > 1 && lasts(sighting)
+fn repeats(log_match: &Sighting) -> bool {
+    log_match.count > 1 && lasts(log_match)
 }
 
-/// The finding that a message is evidence of; `None` where PD's answers say the same better.
-fn code(cluster: &Facts<'_>, sighting: &Sighting) -> Option<Code> {
-    let is_after = |moment: Option<u64>| moment.zip(sighting.last_ms).is_some_and(|(a, b)| a > b);
-    // The log does not say whose it is, so only a restart of every store surely ends a loop.
+/// The finding that a message is evidence of, or [`Code::PastErrors`] if its fault has ended.
+/// `None` if the message adds nothing to PD's data.
+fn code(cluster: &Facts<'_>, log_match: &Sighting) -> Option<Code> {
+    let is_after_last_line = |time_ms: Option<u64>| {
+        time_ms.zip(log_match.last_ms).is_some_and(|(time, last_line)| time > last_line)
+    };
+    // A log does not name its store, so only a restart of every store surely ends a retry loop.
     let mut tikv = cluster.in_service(Engine::TiKv).peekable();
-    let is_restarted = tikv.peek().is_some() && tikv.all(|store| is_after(store.started_ms));
-    let is_fresh =
-        lasts(sighting) && !is_after(cluster.now_ms.map(|now| now.saturating_sub(QUIET_MS)));
-    let target = sighting.message.store().and_then(|store| cluster.stores.get(&store));
+    let is_restarted =
+        tikv.peek().is_some() && tikv.all(|store| is_after_last_line(store.started_ms));
+    let fresh_since_ms = cluster.now_ms.map(|now| now.saturating_sub(QUIET_MS));
+    let is_fresh = lasts(log_match) && !is_after_last_line(fresh_since_ms);
+
+    // The store that the message names, as PD shows it now.
+    let target = log_match.message.store().and_then(|store| cluster.stores.get(&store));
     let is_up = target.is_some_and(StoreFacts::is_up);
     let is_unknown = |store| cluster.record(store) == Record::Unknown;
-    // A silent store shows the space that it had last.
+    // PD keeps showing the last reported space of a silent store, so the store has to be Up.
     let has_room = |store: &StoreFacts<'_>| store.is_up() && store.space == Some(Space::Enough);
     let may_be_silent =
         || cluster.stores.is_empty() || cluster.stores.values().any(StoreFacts::is_silent);
-    let (code, holds) = match sighting.message {
+
+    let (code, is_current) = match log_match.message {
         Message::StoreNotFound(store) => {
             let has_record = matches!(cluster.record(store), Record::Status(_));
-            (Code::AddressLookup, lasts(sighting) && !is_restarted && !has_record)
+            (Code::AddressLookup, lasts(log_match) && !is_restarted && !has_record)
         }
         Message::StoreTombstone(_) if is_up => (Code::StoreBlacklisted, !is_restarted),
         Message::StoreTombstone(store) => {
-            let loops = sighting.count > MOST_CONNECTIONS && lasts(sighting) && !is_restarted;
+            let loops = log_match.count > MOST_CONNECTIONS && lasts(log_match) && !is_restarted;
             (Code::AddressLookup, loops || is_unknown(store))
         }
         Message::ResolveFailed(_) => (Code::AddressLookup, is_fresh),
@@ -102,15 +115,15 @@ fn code(cluster: &Facts<'_>, sighting: &Sighting) -> Option<Code> {
             (Code::StoreDown, is_fresh)
         }
         Message::ConnectFailed(store) => {
-            let is_back = target.is_some_and(|store| is_after(store.started_ms));
+            let is_back = target.is_some_and(|store| is_after_last_line(store.started_ms));
             let is_alive = cluster.runs(store) == Some(true) || is_unknown(store);
-            (Code::NetworkFault, is_fresh && repeats(sighting) && is_alive && !is_back)
+            (Code::NetworkFault, is_fresh && repeats(log_match) && is_alive && !is_back)
         }
         Message::DestroyedPeer(_) | Message::SnapshotCanceled(_) if cluster.knows_regions => {
             return None;
         }
-        Message::DestroyedPeer(_) => (Code::DeadPeer, repeats(sighting)),
-        Message::SnapshotCanceled(_) => (Code::SnapshotCanceled, repeats(sighting)),
+        Message::DestroyedPeer(_) => (Code::DeadPeer, repeats(log_match)),
+        Message::SnapshotCanceled(_) => (Code::SnapshotCanceled, repeats(log_match)),
         Message::DiskFull => {
             let mut stores = cluster.stores.values().filter(|store| !store.is_removed());
             (Code::DiskFull, !cluster.knows_stores || !stores.all(has_room))
@@ -141,5 +154,5 @@ fn code(cluster: &Facts<'_>, sighting: &Sighting) -> Option<Code> {
         Message::TiflashNotReady(_) if cluster.knows_tiflash => return None,
         Message::TiflashNotReady(_) => (Code::TiflashMissing, true),
     };
-    Some(if holds { code } else { Code::PastErrors })
+    Some(if is_current { code } else { Code::PastErrors })
 }

@@ -1,4 +1,5 @@
-//! Rules on single members of a Region.
+//! Health rules for single members of a Region. A *dead learner* is a TiFlash learner that is still
+//! a member although its running store has destroyed it, so that it can never catch up.
 
 use super::logs::Evidence;
 use super::{Case, Sink};
@@ -30,78 +31,87 @@ pub(super) fn check<'a>(
     dead_learners
 }
 
-/// The first fault of a member whose cure also cures the others.
+/// The fault of a member, if it has one. Of several, this is the root cause: its cure also cures
+/// the others.
 fn code(
     cluster: &Facts<'_>,
     evidence: &Evidence,
     facts: &RegionFacts<'_>,
     peer: Peer,
 ) -> Option<Code> {
-    let marks = cluster.peer(peer.id);
+    let peer_facts = cluster.peer(peer.id);
     let Some(store) = cluster.stores.get(&peer.store) else {
-        let is_removed = cluster.record(peer.store) == Record::Missing;
-        return is_removed.then_some(Code::DeadPeer).or(marks.down_s.map(|_| Code::DownPeer));
+        if cluster.record(peer.store) == Record::Missing {
+            return Some(Code::DeadPeer);
+        }
+        return peer_facts.down_s.is_some().then_some(Code::DownPeer);
     };
-    let (runs, is_read) = (store.runs(), store.process.is_none());
-    if runs == Some(true) && (marks.is_destroyed || seems_destroyed(cluster, evidence, facts, peer))
-    {
+
+    let is_running = store.runs() == Some(true);
+    if is_running && (peer_facts.is_destroyed || seems_destroyed(cluster, evidence, facts, peer)) {
         let is_wanted = !facts.has_range || cluster.tiflash_tables_of(facts).next().is_some();
-        let blocks = store.meta.engine == Engine::TiFlash && is_wanted;
-        return Some(if blocks { Code::DeadLearner } else { Code::DeadPeer });
+        let blocks_replica = store.meta.engine == Engine::TiFlash && is_wanted;
+        return Some(if blocks_replica { Code::DeadLearner } else { Code::DeadPeer });
     }
+
+    let is_stopped = store.runs() == Some(false) && !store.is_destroyed;
+    // Every move of a peer begins with a learner that waits for its snapshot.
+    let is_from_files = store.process.is_none();
+    let is_being_moved = is_from_files && peer.role == PeerRole::Learner && facts.has_operator;
     Some(match store.record {
-        Record::Missing if runs == Some(true) => Code::StoreUnregistered,
+        Record::Missing if is_running => Code::StoreUnregistered,
         Record::Missing | Record::Status(StoreStatus::Tombstone) => Code::DeadPeer,
-        _ if store.is_silent() || runs == Some(false) && !store.is_destroyed => Code::StoreDown,
+        _ if store.is_silent() || is_stopped => Code::StoreDown,
         Record::Status(StoreStatus::Offline) => Code::StoreOffline,
-        _ if marks.is_absent && !marks.is_empty => Code::DeadPeer,
-        _ if marks.down_s.is_some() => Code::DownPeer,
-        _ if marks.is_pending && evidence.cancels_snapshots(facts.region.id) => {
+        _ if peer_facts.is_absent && !peer_facts.is_empty => Code::DeadPeer,
+        _ if peer_facts.down_s.is_some() => Code::DownPeer,
+        _ if peer_facts.is_pending && evidence.cancels_snapshots(facts.region.id) => {
             Code::SnapshotCanceled
         }
-        // Each move begins with a learner that waits for its snapshot.
-        _ if marks.is_pending
-            && peer.role == PeerRole::Learner
-            && facts.has_operator
-            && is_read =>
-        {
-            Code::OperatorRunning
-        }
-        _ if marks.is_pending || marks.is_empty => Code::PendingPeer,
+        _ if peer_facts.is_pending && is_being_moved => Code::OperatorRunning,
+        _ if peer_facts.is_pending || peer_facts.is_empty => Code::PendingPeer,
         Record::Status(_) | Record::Unknown => return None,
     })
 }
 
-/// Whether files show a TiFlash learner that its living store has destroyed. PD sees only a pending
-/// peer for ten minutes, and then a down one, as it does for a lagging store or a cut link. So it
-/// takes a trace of a recovery: PD's account, the store's log, or a member on a removed store.
+/// Whether the files of a real cluster suggest that `peer` is a dead learner. PD shows one as
+/// pending for ten minutes and then as down, just as for a lagging store or a cut link. So this
+/// also needs a trace of a recovery: in PD's report, in the store's log, or a member on a removed
+/// store.
 fn seems_destroyed(
     cluster: &Facts<'_>,
     evidence: &Evidence,
     facts: &RegionFacts<'_>,
     peer: Peer,
 ) -> bool {
-    let marks = cluster.peer(peer.id);
-    if marks.down_s.is_none() && !marks.is_pending {
+    let peer_facts = cluster.peer(peer.id);
+    if peer_facts.down_s.is_none() && !peer_facts.is_pending {
         return false;
     }
-    let (store, region) = (&cluster.stores[&peer.store], facts.region.id);
-    let was_destroyed = || {
-        let mut recoveries = cluster.recovery.iter();
-        recoveries.any(|recovery| recovery.destroyed.binary_search(&region).is_ok())
-    };
-    let is_left_over = |other: &Peer| {
+    let store = &cluster.stores[&peer.store];
+    let is_simulated = store.process.is_some();
+    if is_simulated || store.meta.engine != Engine::TiFlash {
+        return false;
+    }
+
+    let region = facts.region.id;
+    let is_in_recovery_report = cluster
+        .recovery
+        .as_ref()
+        .is_some_and(|recovery| recovery.destroyed.binary_search(&region).is_ok());
+    let is_down_without_reason = peer_facts.down_s.is_some()
+        && !store.has_just_started(cluster.now_ms)
+        && !evidence.is_unreachable(peer.store);
+    if is_in_recovery_report || evidence.destroys(region) {
+        // While an operator runs, a pending learner may be the replacement.
+        return is_down_without_reason || !facts.has_operator;
+    }
+
+    let is_on_removed_store = |other: &Peer| {
         let record = cluster.record(other.store);
         matches!(record, Record::Missing | Record::Status(StoreStatus::Tombstone))
     };
-    let stays_down = marks.down_s.is_some()
-        && !store.has_just_started(cluster.now_ms)
-        && !evidence.is_unreachable(peer.store);
-    let is_on_record = was_destroyed() || evidence.destroys(region);
-    store.process.is_none()
-        && store.meta.engine == Engine::TiFlash
-        && (is_on_record && (stays_down || !facts.has_operator)
-            || stays_down && facts.region.peers.iter().any(is_left_over))
+    is_down_without_reason && facts.region.peers.iter().any(is_on_removed_store)
 }
 
 /// The fault of a member as PD shows it; `None` if PD has not noticed any.
@@ -109,9 +119,11 @@ fn issue(cluster: &Facts<'_>, facts: &RegionFacts<'_>, peer: Peer) -> Option<Hea
     let region = facts.region.id;
     let status = match cluster.record(peer.store) {
         Record::Status(StoreStatus::Up) | Record::Unknown => {
-            let marks = cluster.peer(peer.id);
-            let down = marks.down_s.map(|seconds| HealthIssue::PeerDown { region, peer, seconds });
-            return down.or(marks.is_pending.then_some(HealthIssue::PeerPending { region, peer }));
+            let peer_facts = cluster.peer(peer.id);
+            if let Some(seconds) = peer_facts.down_s {
+                return Some(HealthIssue::PeerDown { region, peer, seconds });
+            }
+            return peer_facts.is_pending.then_some(HealthIssue::PeerPending { region, peer });
         }
         Record::Status(status) => Some(status),
         Record::Missing => None,

@@ -1,5 +1,6 @@
-//! The rules. Each reports a case only from facts that are known, so that leaving out a file never
-//! invents a fault.
+//! The health rules. Each passes the faults that it finds to a [`Sink`], one [`Case`] at a time. A
+//! rule uses only facts that are known, so that a missing input file never causes a false alarm.
+//! Start reading at [`check_all`].
 
 mod cluster;
 mod logs;
@@ -22,19 +23,26 @@ pub(super) struct Case<'a> {
     pub(super) table: Option<TableId>,
     /// The working and the wanted voters of the Region.
     pub(super) voters: Option<(u64, u64)>,
-    /// The log lines, with their place in the facts.
+    /// The log lines that are its evidence, with their index in [`Facts::log_matches`].
     pub(super) sighting: Option<(usize, &'a Sighting)>,
-    /// Its details, if it speaks against changing a table's replicas.
+    /// Its details for the health check, if it makes a change of replicas unsafe.
     pub(super) issue: Option<HealthIssue>,
 }
 
-/// Takes the cases one by one: a million Regions can have several each.
+/// Receives the cases one by one. They are not collected: a million Regions can have several each.
 type Sink<'s, 'a> = &'s mut dyn FnMut(Case<'a>);
 
 impl<'a> Case<'a> {
     fn new(code: Code) -> Case<'a> {
-        let (store, region, table, voters, sighting, issue) = (None, None, None, None, None, None);
-        Case { code, store, region, table, voters, sighting, issue }
+        Case {
+            code,
+            store: None,
+            region: None,
+            table: None,
+            voters: None,
+            sighting: None,
+            issue: None,
+        }
     }
 
     fn on_store(code: Code, store: StoreId) -> Case<'a> {
@@ -50,7 +58,7 @@ impl<'a> Case<'a> {
     }
 }
 
-/// Reports every case. Those of the Regions come in the order of their keys.
+/// Runs all rules, and passes each case to `sink`. The cases of Regions come in key order.
 pub(super) fn check<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
     let evidence = logs::Evidence::of(cluster);
     let mut tiflash = replicas::Tiflash::default();
@@ -62,6 +70,7 @@ pub(super) fn check<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
         replicas::voters(cluster, region, sink);
         tiflash.check_region(cluster, region, dead_learners, sink);
     }
+
     tiflash.check_tables(cluster, sink);
     regions::coverage(cluster, sink);
     cluster::pd(cluster, has_lost_majority, sink);

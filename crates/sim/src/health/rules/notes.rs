@@ -1,7 +1,8 @@
-//! Rules on what is no fault, and yet explains others or makes the next failure worse.
+//! Health rules for *notes*: conditions that are not faults, but explain a fault or would make the
+//! next failure worse. Each rule passes what it finds to `sink`.
 
 use super::{Case, Sink};
-use crate::base::ids::MINUTE;
+use crate::base::ids::{MINUTE, StoreId};
 use crate::base::region::Peer;
 use crate::base::sorted::SortedSet;
 use crate::base::store::Engine;
@@ -11,6 +12,7 @@ use crate::health::placement::crowded_stores;
 use crate::health::quorum::has_majority;
 use crate::proto::tiup::host_and_port;
 
+/// Runs all rules for notes.
 pub(super) fn check<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
     restarts(cluster, sink);
     releases(cluster, sink);
@@ -19,15 +21,19 @@ pub(super) fn check<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
         sink(Case::new(Code::IsolationIgnored));
     }
     if let Some((_, stores)) = crowded_stores(cluster) {
-        stores.into_iter().for_each(|store| sink(Case::on_store(Code::UnevenStores, store)));
+        for store in stores {
+            sink(Case::on_store(Code::UnevenStores, store));
+        }
     }
 }
 
 /// Reports the stores that have just started, unless the whole cluster has.
 fn restarts<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
-    let Some(first) = cluster.stores.values().filter_map(|it| it.started_ms).min() else { return };
+    let start_times = cluster.stores.values().filter_map(|store| store.started_ms);
+    let Some(first_start) = start_times.min() else { return };
     for (id, store) in cluster.stores.iter().filter(|(_, store)| store.is_up()) {
-        if store.has_just_started(cluster.now_ms) && store.started_ms > Some(first + MINUTE) {
+        let started_later = store.started_ms.is_some_and(|start| start > first_start + MINUTE);
+        if started_later && store.has_just_started(cluster.now_ms) {
             sink(Case::on_store(Code::StoreRestarted, *id));
         }
     }
@@ -37,8 +43,8 @@ fn restarts<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
 /// own, so the engines are not compared.
 fn releases<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
     let is_mixed = |engine: Engine| {
-        let stores = cluster.stores.values().filter(|it| it.meta.engine == engine);
-        let versions = stores.filter(|it| !it.is_removed()).filter_map(|it| it.version);
+        let stores = cluster.stores.values().filter(|store| store.meta.engine == engine);
+        let versions = stores.filter(|store| !store.is_removed()).filter_map(|store| store.version);
         versions.collect::<SortedSet<_>>().len() > 1
     };
     if is_mixed(Engine::TiKv) || is_mixed(Engine::TiFlash) {
@@ -46,25 +52,35 @@ fn releases<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
     }
 }
 
-/// Reports the Regions that lose their majority with one machine that has several of their voters.
-/// A cluster on a single machine is for trying things out.
+/// Reports the Regions that would lose their majority with a single machine, because it has several
+/// of their voters.
 fn machines<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
-    let stores = cluster.stores.values().filter(|it| !it.is_removed());
-    let tikv = stores.filter(|it| it.meta.engine == Engine::TiKv && !it.meta.address.is_empty());
-    let hosts = Vec::from_iter(tikv.map(|it| (it.meta.id, host_and_port(&it.meta.address).0)));
-    let machines = SortedSet::from_iter(hosts.iter().map(|(_, host)| host)).len();
-    if machines == 1 || machines == hosts.len() {
+    let stores = cluster.stores.values().filter(|store| !store.is_removed());
+    let hosts: Vec<(StoreId, &str)> = stores
+        .filter(|store| store.meta.engine == Engine::TiKv && !store.meta.address.is_empty())
+        .map(|store| {
+            let (host, _port) = host_and_port(&store.meta.address);
+            (store.meta.id, host)
+        })
+        .collect();
+    // A cluster on one machine is a test setup. With one store per machine, none is shared.
+    let machine_count = hosts.iter().map(|(_, host)| host).collect::<SortedSet<_>>().len();
+    if machine_count == 1 || machine_count == hosts.len() {
         return;
     }
+
     let host_of = |peer: &Peer| {
-        let at = hosts.binary_search_by_key(&peer.store, |(id, _)| *id).ok()?;
-        Some(hosts[at].1)
+        let index = hosts.binary_search_by_key(&peer.store, |(id, _)| *id).ok()?;
+        let (_, host) = hosts[index];
+        Some(host)
     };
     for facts in &cluster.regions {
         let peers = &facts.region.peers;
-        for (peer, host) in peers.iter().filter_map(|peer| Some((peer, host_of(peer)?))) {
-            let is_shared = peers.iter().any(|it| it.id != peer.id && host_of(it) == Some(host));
-            if is_shared && !has_majority(facts.region, |it| host_of(&it) != Some(host)) {
+        for peer in peers {
+            let Some(host) = host_of(peer) else { continue };
+            let is_on_host = |other: &Peer| host_of(other) == Some(host);
+            let is_shared = peers.iter().any(|other| other.id != peer.id && is_on_host(other));
+            if is_shared && !has_majority(facts.region, |other| !is_on_host(&other)) {
                 let store = Some(peer.store);
                 sink(Case { store, ..Case::in_region(Code::SharedMachine, facts) });
             }

@@ -1,4 +1,5 @@
-//! Rules on whole Regions: whether each can be written, and whether PD knows it.
+//! Health rules for whole Regions: whether each accepts writes, and whether PD knows it. Each rule
+//! passes the faults that it finds to `sink`, as cases.
 
 use super::{Case, Sink};
 use crate::base::ids::StoreId;
@@ -20,19 +21,21 @@ pub(super) fn availability<'a>(
     let region = facts.region;
     let store = |id: StoreId| cluster.stores.get(&id);
     let process = |id: StoreId| store(id).and_then(|store| store.process);
-    let is_full = |peer: Peer| store(peer.store).is_some_and(|it| it.space == Some(Space::Full));
+    let is_full =
+        |peer: Peer| store(peer.store).is_some_and(|store| store.space == Some(Space::Full));
     let answers =
         |peer: Peer| cluster.may_answer(peer) && process(peer.store) != Some(Process::Paused);
     let reaches = |from: StoreId, peer: Peer| answers(peer) && !cluster.is_cut(from, peer.store);
     let voters = || region.peers.iter().copied().filter(|peer| peer.role != PeerRole::Learner);
 
-    let leads = |leader: StoreId| {
+    // With a working leader, only full disks can block writes.
+    let is_working_leader = |leader: StoreId| {
         cluster.runs(leader) != Some(false)
             && matches!(process(leader), None | Some(Process::Running))
             && has_majority(region, |peer| reaches(leader, peer))
     };
     if let Leader::Elected(leader) | Leader::Reported(leader) = facts.leader
-        && leads(leader)
+        && is_working_leader(leader)
     {
         if voters().any(is_full)
             && !has_majority(region, |peer| reaches(leader, peer) && !is_full(peer))
@@ -47,6 +50,7 @@ pub(super) fn availability<'a>(
         return false;
     }
 
+    // There is no working leader. Can any voter collect a majority?
     let can_elect = voters()
         .any(|from| answers(from) && has_majority(region, |peer| reaches(from.store, peer)));
     if can_elect && facts.leader == Leader::Unknown {
@@ -55,37 +59,44 @@ pub(super) fn availability<'a>(
     let silent = voters().filter(|peer| !cluster.may_answer(*peer));
     let stopped: Vec<StoreId> = silent.map(|peer| peer.store).collect();
     let quorum_lost = !has_majority(region, |peer| cluster.may_answer(peer));
-    let code = match can_elect {
-        true => Code::NoLeader,
-        false if is_left_from_recovery(cluster, facts) => Code::RegionRefused,
-        false => Code::NoMajority,
+    let code = if can_elect {
+        Code::NoLeader
+    } else if is_left_from_recovery(cluster, facts) {
+        Code::RegionRefused
+    } else {
+        Code::NoMajority
     };
     for store in &stopped {
         sink(Case { store: Some(*store), ..Case::in_region(code, facts) });
     }
+
     // A leader that has lost its majority keeps the role until its next quorum check.
     let has_leader = matches!(facts.leader, Leader::Elected(_) | Leader::Forced);
-    sink(Case::in_region(code, facts).with(match has_leader {
-        true => HealthIssue::CannotCommit(region.id),
-        false => HealthIssue::NoLeader { region: region.id, stopped, quorum_lost },
-    }));
+    let issue = if has_leader {
+        HealthIssue::CannotCommit(region.id)
+    } else {
+        HealthIssue::NoLeader { region: region.id, stopped, quorum_lost }
+    };
+    sink(Case::in_region(code, facts).with(issue));
     quorum_lost && !has_leader
 }
 
-/// Whether PD has only loaded a Region from its storage, with a majority on Tombstones. Only a
-/// recovery makes Tombstones of stores with voters, and it leaves every key with a leader. So this
-/// copy is from before it. See `docs/findings/recovered-region-refused.md`.
+/// Whether PD's copy of a Region is an obsolete one from before an unsafe recovery: PD has only
+/// loaded it from storage, and its majority is on Tombstones. Only a recovery turns stores with
+/// voters into Tombstones, and it leaves every key with a leader.
+/// See `docs/findings/recovered-region-refused.md`.
 fn is_left_from_recovery(cluster: &Facts<'_>, facts: &RegionFacts<'_>) -> bool {
     let is_tombstone =
         |peer: Peer| cluster.record(peer.store) == Record::Status(StoreStatus::Tombstone);
-    // A recovery that PD still shows has not been followed by a restart.
-    let is_shown = cluster.recovery.as_ref().is_some_and(|it| it.stage != RecoveryStage::Idle);
+    // If PD still shows a recovery, PD has not restarted and reloaded its storage since.
+    let shows_recovery =
+        cluster.recovery.as_ref().is_some_and(|recovery| recovery.stage != RecoveryStage::Idle);
     facts.leader == Leader::Unreported
-        && !is_shown
+        && !shows_recovery
         && !has_majority(facts.region, |peer| !is_tombstone(peer))
 }
 
-/// Reports a Region of which PD has another picture than its leader, or that PD is changing.
+/// Reports a Region that PD is changing, or whose copy in PD differs from its leader's.
 pub(super) fn in_pd<'a>(facts: &'a RegionFacts<'a>, sink: Sink<'_, 'a>) {
     let region = facts.region.id;
     if facts.has_operator {
@@ -111,34 +122,42 @@ pub(super) fn coverage<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
     if !cluster.knows_regions {
         return unreported(cluster, sink);
     }
-    let mut report = |from: &Key, to: Option<&Key>| {
-        let tables = cluster.tables.iter();
-        for table in tables.filter(|it| *from < it.end && to.is_none_or(|to| it.rows < *to)) {
-            let case = Case { table: Some(table.id), ..Case::new(Code::RowsWithoutRegion) };
-            sink(case.with(HealthIssue::RowsWithoutRegion));
+    // An `end` of `None` is unbounded.
+    let mut report_gap = |start: &Key, end: Option<&Key>| {
+        for table in &cluster.tables {
+            if *start < table.end && end.is_none_or(|end| table.rows < *end) {
+                let case = Case { table: Some(table.id), ..Case::new(Code::RowsWithoutRegion) };
+                sink(case.with(HealthIssue::RowsWithoutRegion));
+            }
         }
     };
-    let mut covered = &Key::default();
+
+    // The Regions are in key order.
+    let mut covered_until = &Key::default();
     for RegionFacts { region, .. } in cluster.regions.iter().filter(|facts| facts.has_range) {
-        if *covered < region.start {
-            report(covered, Some(&region.start));
+        if region.start > *covered_until {
+            report_gap(covered_until, Some(&region.start));
         }
         if region.end.is_empty() {
             return;
         }
-        covered = covered.max(&region.end);
+        covered_until = covered_until.max(&region.end);
     }
-    report(covered, None);
+    report_gap(covered_until, None);
 }
 
-/// Reports the keys that PD has heard nothing of since a recovery cleared its Region cache, with
-/// the Tombstones that the recovery did not name. See `docs/findings/live-store-tombstone.md`.
+/// Reports keys that have had no heartbeat since a recovery cleared PD's Region cache. Tombstones
+/// that the recovery did not name are reported too, because they may still hold those keys.
+/// See `docs/findings/live-store-tombstone.md`.
 fn unreported<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
-    let shown = cluster.recovery.as_ref().filter(|it| it.stage == RecoveryStage::Finished);
-    let Some(shown) = shown.filter(|_| cluster.has_only_gaps) else { return };
+    let Some(recovery) = &cluster.recovery else { return };
+    if recovery.stage != RecoveryStage::Finished || !cluster.has_only_gaps {
+        return;
+    }
     sink(Case::new(Code::RegionUnreported));
-    for (id, store) in cluster.stores.iter().filter(|(_, it)| it.meta.engine == Engine::TiKv) {
-        if store.status() == Some(StoreStatus::Tombstone) && !shown.named.contains(id) {
+    for (id, store) in cluster.stores.iter().filter(|(_, store)| store.meta.engine == Engine::TiKv)
+    {
+        if store.status() == Some(StoreStatus::Tombstone) && !recovery.named.contains(id) {
             sink(Case::on_store(Code::RegionUnreported, *id));
         }
     }

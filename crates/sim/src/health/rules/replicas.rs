@@ -1,4 +1,6 @@
-//! Rules on the numbers of replicas: voters by the placement rules, TiFlash learners by the tables.
+//! Health rules for the number of replicas: placement rules ask for voters, and tables for TiFlash
+//! learners. A *dead learner* is a member that its TiFlash store has destroyed. Each rule passes
+//! the faults that it finds to `sink`, as cases.
 
 use std::collections::BTreeSet;
 
@@ -12,13 +14,17 @@ use crate::health::quorum::has_majority;
 use crate::pd::outlook::apart;
 use crate::proto::placement::{Rule, RuleRole};
 
-/// Reports a Region that has its majority, but not the voters that its rules ask for.
+/// Reports a Region that has its majority, but not the replicas that its placement rules ask for.
 pub(super) fn voters<'a>(cluster: &'a Facts<'a>, facts: &'a RegionFacts<'a>, sink: Sink<'_, 'a>) {
     let region = facts.region;
-    let rules = cluster.rules.at(&region.start).iter().filter(|it| it.role != RuleRole::Learner);
-    let works = |peer: &&Peer| peer.role != PeerRole::Learner && cluster.may_answer(**peer);
-    let working = region.peers.iter().filter(works);
-    let (count, wanted) = (working.clone().count() as u64, rules.clone().map(|it| it.count).sum());
+    let rules = cluster.rules.at(&region.start);
+    let voter_rules = rules.iter().filter(|rule| rule.role != RuleRole::Learner);
+    let is_working = |peer: &&Peer| peer.role != PeerRole::Learner && cluster.may_answer(**peer);
+    let working = region.peers.iter().filter(is_working);
+
+    // Too few voters overall. A lost majority is a finding of its own.
+    let count = working.clone().count() as u64;
+    let wanted = voter_rules.clone().map(|rule| rule.count).sum();
     if count < wanted {
         if has_majority(region, |peer| cluster.may_answer(peer)) {
             sink(Case {
@@ -28,15 +34,19 @@ pub(super) fn voters<'a>(cluster: &'a Facts<'a>, facts: &'a RegionFacts<'a>, sin
         }
         return;
     }
+
+    // Enough voters, but not on the right stores, or not in enough locations.
     let is_unmet = |rule: &Rule| {
         let store = |peer: &Peer| cluster.stores.get(&peer.store);
         let suits = |peer: &&Peer| store(peer).is_none_or(|store| rule.admits(store.meta));
         let suitable = working.clone().filter(suits);
-        let places = || apart(rule, suitable.clone().filter_map(store).map(|it| it.meta)).len();
-        !rule.constraints.is_empty() && (suitable.clone().count() as u64) < rule.count
-            || !rule.isolation_level.is_empty() && (places() as u64) < rule.count
+        if !rule.constraints.is_empty() && (suitable.clone().count() as u64) < rule.count {
+            return true;
+        }
+        let stores = suitable.filter_map(store).map(|store| store.meta);
+        !rule.isolation_level.is_empty() && (apart(rule, stores).len() as u64) < rule.count
     };
-    // A rule for learners on TiKV, as at a disaster recovery site. TiFlash's are checked by table.
+    // Too few learners on TiKV, as at a disaster recovery site. TiFlash is checked by table.
     let lacks_learners = |rule: &Rule| {
         let suits = |peer: &&Peer| {
             let store = cluster.stores.get(&peer.store);
@@ -46,8 +56,8 @@ pub(super) fn voters<'a>(cluster: &'a Facts<'a>, facts: &'a RegionFacts<'a>, sin
             && rule.engine() == Engine::TiKv
             && (region.peers.iter().filter(suits).count() as u64) < rule.count
     };
-    let mut all = cluster.rules.at(&region.start).iter();
-    let is_any_unmet = rules.clone().any(|it| is_unmet(it)) || all.any(|it| lacks_learners(it));
+    let is_any_unmet = voter_rules.clone().any(|rule| is_unmet(rule))
+        || rules.iter().any(|rule| lacks_learners(rule));
     if facts.has_range && cluster.knows_stores && is_any_unmet {
         sink(Case::in_region(Code::RuleUnmet, facts));
     }
@@ -61,7 +71,8 @@ pub(super) struct Tiflash {
 }
 
 impl Tiflash {
-    /// Reports a Region with fewer working learners than one of its tables wants.
+    /// Reports a Region with fewer working TiFlash learners than one of its tables wants. Its
+    /// `dead_learners` count as present here, because they have a finding of their own.
     pub(super) fn check_region<'a>(
         &mut self,
         cluster: &'a Facts<'a>,
@@ -75,7 +86,7 @@ impl Tiflash {
             }
             let Some(wanted) = table.tiflash_replicas else { continue };
             let working = facts.region.peers.iter().filter(|peer| cluster.serves_tiflash(**peer));
-            // TiDB's own count decides: a peer that moves is pending, and no fault of the table.
+            // Trust TiDB if it calls the table ready: a learner that PD moves is pending too.
             if table.is_tiflash_ready != Some(true)
                 && cluster.knows_stores
                 && working.count() as u64 + dead_learners < wanted
@@ -85,10 +96,13 @@ impl Tiflash {
         }
     }
 
-    /// Reports the tables that TiDB waits for.
+    /// Reports the tables whose TiFlash replica is not ready, unless dead learners explain that.
     pub(super) fn check_tables<'a>(&self, cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
-        let waiting = cluster.tables.iter().filter(|table| table.is_tiflash_ready == Some(false));
-        waiting.filter(|table| !self.blocked.contains(&table.id)).for_each(|it| sink(missing(it)));
+        for table in &cluster.tables {
+            if table.is_tiflash_ready == Some(false) && !self.blocked.contains(&table.id) {
+                sink(missing(table));
+            }
+        }
     }
 }
 

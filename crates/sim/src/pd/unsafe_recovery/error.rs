@@ -1,4 +1,4 @@
-//! Why a recovery gives up, in PD's words.
+//! The errors with which an unsafe recovery fails, in PD's words.
 
 use std::fmt;
 use std::sync::Arc;
@@ -8,20 +8,20 @@ use crate::base::ids::{Millis, StoreId};
 use crate::base::region::Region;
 use crate::proto::message::PeerReport;
 
-/// What made a recovery give up. The first one is kept. PD leaves force leader once, then calls
-/// the recovery failed.
+/// Why a recovery has failed. The first error is kept. PD then runs ExitForceLeader once, and ends
+/// in Failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RecoveryError {
-    /// Not all that had to happen happened in time: often a store that never reported.
+    /// The recovery did not finish in time, often because a store never reported.
     Timeout {
-        /// The moment that was missed.
+        /// The deadline that was missed.
         deadline: Millis,
     },
-    /// A store that was given up is alive after all.
+    /// A store that was declared failed has sent a heartbeat.
     FailedStoreHeard(StoreId),
     /// `unsafe remove-failed-stores abort`.
     Aborted,
-    /// A merge appeared in a region's log after all merges should have had their leader.
+    /// A region's log shows a CommitMerge after the stage that gives such regions their leaders.
     UnexpectedCommitMerge(PeerReport),
     /// No alive TiKV store could take an empty region.
     NoStoreForEmptyRegion,

@@ -1,4 +1,5 @@
-//! Ranges that no region covers any more, and the empty regions that fill them.
+//! The CreateEmptyRegion stage. A hole is a key range that no reported region covers any more; an
+//! empty region fills it.
 
 use std::sync::Arc;
 
@@ -22,8 +23,8 @@ struct Hole {
 }
 
 impl Planner<'_> {
-    /// Fills every hole with a region of one voter, so that all keys can be written again. What
-    /// was there is lost. PD: `generateCreateEmptyRegionPlan`.
+    /// Fills every hole with a region of one voter, so that all keys can be written again. The data
+    /// there is lost. Returns whether there was a hole. PD: `generateCreateEmptyRegionPlan`.
     pub(super) fn create_empty_regions(
         &mut self,
         ids: &mut IdAllocator,
@@ -36,27 +37,30 @@ impl Planner<'_> {
             let store = self.store_for(&hole)?;
             created.push(empty_region(hole, store, ids));
         }
-        let overlap = self.paranoid.then(|| {
-            // The check that came with the options finds more.
-            self.knobs.decide(|release| find_overlap(self.survey, &created, release))
-        });
-        if let Some((peer, empty)) = overlap.flatten() {
+
+        // Later releases, which also have the command's options, find more overlaps.
+        if self.paranoid
+            && let Some((peer, empty)) =
+                self.knobs.decide(|release| find_overlap(self.survey, &created, release))
+        {
             return Err(RecoveryError::PeerInEmptyRange { peer, empty });
         }
-        let found = !created.is_empty();
-        // The empty region at the very end was missing from the list that `show` prints.
+
+        let has_holes = !created.is_empty();
         for region in created {
             self.draft.affected.record(&region);
-            if !(region.end.is_empty() && self.knobs.is(PlanResend::After40s)) {
+            // Older releases omit the region at the very end from the list that `show` prints.
+            let is_omitted = region.end.is_empty() && self.knobs.is(PlanResend::After40s);
+            if !is_omitted {
                 self.draft.created.push(region.id);
             }
             self.plan_of(region.peers[0].store).creates.push(region);
         }
-        Ok(found)
+        Ok(has_holes)
     }
 
-    /// Before it looked at TiFlash, PD took a cluster without any reported region for one that has
-    /// nothing to recover (pd#5044).
+    /// Whether this release skips TiFlash's reports. Such a PD also takes a cluster without any
+    /// reported region for one that has nothing to recover (pd#5044).
     fn sees_only_tikv(&self) -> bool {
         match self.knobs.read() {
             TiflashReports::Skipped => true,
@@ -64,9 +68,9 @@ impl Planner<'_> {
         }
     }
 
-    /// The neighbour's store, or else the first alive TiKV store (PD takes any). Up to 8.5.6, PD
-    /// did not look whether the store of the last region was TiFlash, unless it had just replaced
-    /// it for a hole on the region's other side.
+    /// The store for a hole's empty region: its neighbour's if that is a TiKV, or else the first
+    /// alive TiKV (PD takes any). Up to 8.5.6, PD did not check the engine for the hole at the very
+    /// end, unless the last region also had a hole on its other side.
     fn store_for(&self, hole: &Hole) -> Result<StoreId, RecoveryError> {
         let is_tikv = |store: &StoreId| self.engine(*store) == Some(Engine::TiKv);
         let is_checked = match self.knobs.read() {
@@ -74,34 +78,42 @@ impl Planner<'_> {
             PlanResend::After60s => true,
         };
         let suits = |store: &StoreId| !is_checked || is_tikv(store);
-        let any = || self.lost.alive.iter().copied().find(is_tikv);
-        hole.neighbour.filter(suits).or_else(any).ok_or(RecoveryError::NoStoreForEmptyRegion)
+        let first_tikv = || self.lost.alive.iter().copied().find(is_tikv);
+        hole.neighbour.filter(suits).or_else(first_tikv).ok_or(RecoveryError::NoStoreForEmptyRegion)
     }
 }
 
 /// The ranges that none of the newest regions covers, in order.
 fn holes(survey: &Survey<'_>) -> Vec<Hole> {
     let mut holes = Vec::new();
-    let mut covered = Key::default();
-    let mut last = None;
+    let mut covered_to = Key::default();
+    let mut last_store = None;
     let mut follows_hole = false;
-    for item in survey.newest() {
-        let Region { start, end, .. } = item.region();
-        let neighbour = Some(item.store);
-        let is_hole = *start != covered;
+    for reported in survey.newest() {
+        let Region { start, end, .. } = reported.region();
+        let neighbour = Some(reported.store);
+        let is_hole = *start != covered_to;
         if is_hole {
-            holes.push(Hole { start: covered, end: start.clone(), neighbour, follows_hole });
+            holes.push(Hole { start: covered_to, end: start.clone(), neighbour, follows_hole });
         }
-        covered = end.clone();
-        last = neighbour;
+        covered_to = end.clone();
+        last_store = neighbour;
         follows_hole = is_hole;
     }
-    if last.is_none() || !covered.is_empty() {
-        holes.push(Hole { start: covered, end: Key::default(), neighbour: last, follows_hole });
+
+    // An empty key here means that the last region is unbounded, unless there was no region.
+    if last_store.is_none() || !covered_to.is_empty() {
+        holes.push(Hole {
+            start: covered_to,
+            end: Key::default(),
+            neighbour: last_store,
+            follows_hole,
+        });
     }
     holes
 }
 
+/// A new region of one voter on `store`, with the smallest epoch, that covers the hole.
 fn empty_region(hole: Hole, store: StoreId, ids: &mut IdAllocator) -> Region {
     let is_range = hole.end.is_empty() || hole.start < hole.end;
     assert!(is_range, "a hole from {} to {} holds no key", hole.start, hole.end);
@@ -114,31 +126,31 @@ fn empty_region(hole: Hole, store: StoreId, ids: &mut IdAllocator) -> Region {
     }
 }
 
-/// A reported peer that holds keys where an empty region is to be: PD's paranoid check. Such keys
-/// would be covered twice.
+/// PD's paranoid check: finds a reported peer with keys in a range that an empty region is to
+/// cover. Returns the peer's region and the empty one.
 fn find_overlap(
     survey: &Survey<'_>,
     created: &[Region],
     release: PlanResend,
 ) -> Option<(Arc<Region>, Region)> {
-    survey.regions().flatten().filter(|item| item.is_initialized()).find_map(|item| {
-        let peer = item.region();
+    survey.regions().flatten().filter(|reported| reported.is_initialized()).find_map(|reported| {
+        let peer = reported.region();
         let empty = overlapping(created, peer).find(|empty| !overlooks(release, peer, empty))?;
-        Some((item.report.region.clone(), empty.clone()))
+        Some((reported.report.region.clone(), empty.clone()))
     })
 }
 
-/// Up to 8.5.6, PD did not look for peers in the range after the last region, and it overlooked one
-/// that goes beyond the range on both sides (pd#10639).
+/// Whether the release misses this overlap. Up to 8.5.6, PD did not look for peers in the range
+/// after the last region, and overlooked one that exceeds the range on both sides (pd#10639).
 fn overlooks(release: PlanResend, peer: &Region, empty: &Region) -> bool {
-    let ends_later = || peer.end.is_empty() || empty.end < peer.end;
+    let ends_later = || peer.end.is_empty() || peer.end > empty.end;
     match release {
-        PlanResend::After40s => empty.end.is_empty() || peer.start < empty.start && ends_later(),
+        PlanResend::After40s => empty.end.is_empty() || (peer.start < empty.start && ends_later()),
         PlanResend::After60s => false,
     }
 }
 
-/// Those of some disjoint regions in ascending order that share a key with `region`.
+/// The regions in `ascending`, which are sorted and disjoint, that overlap `region`.
 fn overlapping<'a>(
     ascending: &'a [Region],
     region: &'a Region,

@@ -1,11 +1,11 @@
-//! Which stores are given up, and what that leaves of a region's voters.
+//! Which stores a recovery treats as failed, and whether a region has a quorum without them.
 
 use crate::base::sorted::SortedSet;
 
 use crate::base::ids::StoreId;
 use crate::base::region::{Peer, PeerRole, Region};
 
-/// The stores a recovery gives up and those it relies on.
+/// The failed stores of a recovery, and the alive ones.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Lost {
     /// The stores named in the command; empty when they are detected.
@@ -36,7 +36,7 @@ pub(super) enum Quorum {
 }
 
 impl Lost {
-    /// Whether nothing can be expected of the peer any more. PD: `isFailed`.
+    /// Whether the peer is on a failed store. PD: `isFailed`.
     pub(super) fn has_failed(&self, peer: &Peer) -> bool {
         match self.detection {
             Detection::Named => self.named.contains(&peer.store),
@@ -49,7 +49,8 @@ impl Lost {
     /// Whether the region's voters can elect a leader by themselves. Learners do not count; a
     /// region without members cannot. PD: `canElectLeader`.
     pub(super) fn can_elect_leader(&self, region: &Region, quorum: Quorum) -> bool {
-        let (mut incoming, mut outgoing) = (ClientStats::default(), ClientStats::default());
+        let mut incoming = ClientStats::default();
+        let mut outgoing = ClientStats::default();
         for peer in &region.peers {
             let failed = self.has_failed(peer);
             match peer.role {
@@ -69,7 +70,7 @@ impl Lost {
     }
 }
 
-/// Voters counted by whether they are still there.
+/// The number of failed and of live voters in one half of a configuration.
 #[derive(Default)]
 struct ClientStats {
     failed: usize,
@@ -86,7 +87,7 @@ impl ClientStats {
     }
 
     fn has_quorum(&self) -> bool {
-        self.failed < self.live
+        self.live > self.failed
     }
 }
 

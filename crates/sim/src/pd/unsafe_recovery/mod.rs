@@ -1,12 +1,12 @@
 //! PD's online unsafe recovery: a region that has lost its quorum for good gets a leader by force,
-//! which demotes the voters that are lost, so that those left are a quorum again.
+//! which demotes the lost voters, so that the remaining ones are a quorum again.
 //!
-//! The controller runs in rounds. In each it hands every alive store a plan with the answer to
-//! that store's heartbeat, and waits until all of them have reported what their peers look like
-//! afterwards; from those reports alone it works out the next round. It is pure: heartbeats and
-//! reports go in, plans come out, and no cluster is needed to drive it.
+//! The controller, [`UnsafeRecovery`], runs in rounds, which PD calls steps. In each it sends every
+//! alive store a plan, in the response to that store's heartbeat, and waits until all of them have
+//! reported the state of their peers. From those reports alone it plans the next round (`plan`).
+//! It does no IO, so no cluster is needed to drive it. Start at `on_store_heartbeat`.
 //!
-//! The way through the stages, of which any may have nothing to do and be skipped:
+//! The stages, of which any is skipped if it has nothing to do:
 //!
 //! ```text
 //! CollectReport → TombstoneTiFlashLearner → ForceLeaderForCommitMerge → ForceLeader
@@ -64,7 +64,7 @@ pub struct UnsafeRecovery {
     stage: RecoveryStage,
     /// The round. Every plan carries it and every report repeats it.
     step: u64,
-    /// The number before this recovery's first round.
+    /// The value of `step` before this recovery's first round.
     base: u64,
     options: RecoveryOptions,
     lost: Lost,
@@ -84,15 +84,16 @@ pub struct UnsafeRecovery {
     outputs: Vec<StageOutput>,
     affected: Affected,
     created: SortedSet<RegionId>,
-    /// Set on Finished, until PD has taken note.
+    /// Set on Finished, until PD has reset its region cache.
     cache_reset_due: bool,
 
+    /// The event of entering the current stage.
     stage_event: Option<EventId>,
-    /// The stages that destroyed the newest peer of a region, being on TiFlash.
+    /// For each destroyed TiFlash learner, the event of the stage that ordered its destruction.
     tombstoned: SortedMap<(RegionId, StoreId), EventId>,
 }
 
-/// A plan on its way.
+/// A plan that was sent to a store, and the time after which it is sent again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Sent {
     event: EventId,
@@ -103,8 +104,8 @@ struct Sent {
 #[derive(Clone, Copy, Debug, Default)]
 pub struct RecoveryRequest<'a> {
     pub failed: &'a [StoreId],
-    /// No store is marked as Tombstone, and `failed` is not looked at, as in PD: any peer on a
-    /// store that is not alive counts as failed.
+    /// As in PD, `failed` is then ignored and no store is made a Tombstone: any peer on a store
+    /// that is not alive counts as failed.
     pub auto_detect: bool,
     /// Seconds until it gives up; [`DEFAULT_TIMEOUT_S`] if absent.
     pub timeout_s: Option<u64>,
@@ -112,7 +113,7 @@ pub struct RecoveryRequest<'a> {
     pub options: RecoveryOptions,
 }
 
-/// What the controller may look at and use during a call.
+/// The parts of PD that the controller uses during a call.
 pub struct RecoveryEnv<'a> {
     pub stores: &'a StoreTable,
     /// Ids for empty regions and their peers.
@@ -203,13 +204,13 @@ impl UnsafeRecovery {
         })
     }
 
-    /// The stores given up by name.
+    /// The failed stores that the command has named.
     pub fn failed_stores(&self) -> impl Iterator<Item = StoreId> {
         self.lost.named.iter().copied()
     }
 
-    /// Whether PD shall forget all regions now: once after a recovery that did more than collect
-    /// reports has finished. PD: `ResetRegionCache`.
+    /// Whether PD has to reset its region cache now. True once, after a recovery has finished that
+    /// did more than collect reports. PD: `ResetRegionCache`.
     pub fn take_region_cache_reset(&mut self) -> bool {
         std::mem::take(&mut self.cache_reset_due)
     }
@@ -217,7 +218,7 @@ impl UnsafeRecovery {
     /// Whether a recovery could be started. PD: `RemoveFailedStores`.
     ///
     /// # Errors
-    /// pd-ctl's or PD's reason, the one pd-ctl gives first.
+    /// The first refusal of pd-ctl or PD.
     pub fn check_start(
         &self,
         now: Millis,
@@ -244,7 +245,7 @@ impl UnsafeRecovery {
         Ok(())
     }
 
-    /// What this release's pd-ctl makes of the command and its flags.
+    /// Checks that this release's pd-ctl knows the command and its flags.
     fn check_flags(&self, request: RecoveryRequest<'_>) -> Result<(), Refusal> {
         self.check_online()?;
         if request.auto_detect && self.knobs.is(FailedStoresFrom::Command) {
@@ -265,7 +266,7 @@ impl UnsafeRecovery {
         }
     }
 
-    /// Whether there is such a recovery at all, be it to start, to abort or to show.
+    /// Checks that this release has online unsafe recovery, to start, abort or show.
     ///
     /// # Errors
     /// pd-ctl knows no such command, or it does something else that is not modelled.
@@ -277,8 +278,8 @@ impl UnsafeRecovery {
         }
     }
 
-    /// Starts a recovery: buries the failed stores and asks all others to report. Returns the
-    /// stores that were not Tombstone before, with the events of that. PD: `RemoveFailedStores`.
+    /// Starts a recovery: makes the failed stores Tombstones and asks all others to report. Returns
+    /// the new Tombstones, each with its event. PD: `RemoveFailedStores`.
     pub fn start(
         &mut self,
         now: Millis,
@@ -288,14 +289,18 @@ impl UnsafeRecovery {
         events: &mut EventLog,
     ) -> Vec<(StoreId, EventId)> {
         assert!(self.check_start(now, stores, request).is_ok(), "the command was checked");
-        let (named, detection) = match request.auto_detect {
-            true => (SortedSet::new(), Detection::Auto),
-            false => (SortedSet::from_iter(request.failed.iter().copied()), Detection::Named),
+        let (named, detection) = if request.auto_detect {
+            (SortedSet::new(), Detection::Auto)
+        } else {
+            (SortedSet::from_iter(request.failed.iter().copied()), Detection::Named)
         };
-        let tombstones = named.iter().filter_map(|store| {
-            make_tombstone(now, *store, stores, cause, events).map(|event| (*store, event))
-        });
-        let tombstones = tombstones.collect();
+        let mut tombstones = Vec::new();
+        for store in &named {
+            if let Some(event) = make_tombstone(now, *store, stores, cause, events) {
+                tombstones.push((*store, event));
+            }
+        }
+
         let alive = self.relied_upon(stores);
         let timeout_ms = request.timeout_s.unwrap_or(DEFAULT_TIMEOUT_S).saturating_mul(SECOND);
         let base = self.number_before(now);
@@ -313,20 +318,20 @@ impl UnsafeRecovery {
 
     /// The stores whose reports this recovery waits for.
     fn relied_upon(&self, stores: &StoreTable) -> SortedSet<StoreId> {
-        let reports = |engine| match self.knobs.read() {
+        let must_report = |engine| match self.knobs.read() {
             TiflashReports::Skipped => engine == Engine::TiKv,
             TiflashReports::Collected => true,
         };
         let alive = stores.iter().filter(|(_, record)| {
             record.state != StoreState::Tombstone
                 && !record.physically_destroyed
-                && reports(record.meta.engine)
+                && must_report(record.meta.engine)
         });
         SortedSet::from_iter(alive.map(|(id, _)| *id))
     }
 
-    /// The number before a new recovery's first round. Where rounds are numbered anew each time, a
-    /// report of an earlier run that comes late can be taken for one of this.
+    /// The value of `step` before a new recovery's first round. Releases that restart at 0 can take
+    /// a late report of an earlier recovery for one of this.
     /// PD (pd#10641): `nextRecoveryStep`, which counts on from the time in nanoseconds.
     fn number_before(&self, now: Millis) -> u64 {
         match self.knobs.read() {
@@ -348,13 +353,13 @@ impl UnsafeRecovery {
         }
     }
 
-    /// Gives a running recovery up: its force leaders are asked to step down, which ends it. Plans
-    /// that are on their way are still carried out. PD (pd#10641): `AbortFailedStoresRemoval`.
+    /// Aborts a running recovery: its force leaders are asked to step down, which ends it. Plans
+    /// that were sent are still carried out. PD (pd#10641): `AbortFailedStoresRemoval`.
     pub fn abort(&mut self, now: Millis, cause: EventId, events: &mut EventLog) {
         assert!(self.check_abort().is_ok(), "the command was checked");
         if self.stage != RecoveryStage::ExitForceLeader {
-            let setback = Setback { error: RecoveryError::Aborted, triggers: vec![cause] };
-            self.fail(now, setback, events);
+            let failure = Setback { error: RecoveryError::Aborted, triggers: vec![cause] };
+            self.fail(now, failure, events);
         }
     }
 
@@ -364,8 +369,8 @@ impl UnsafeRecovery {
         chosen.unwrap_or_else(|| self.knobs.decide(PlanResend::interval_ms))
     }
 
-    /// Takes note of a store heartbeat, with what the store reports, and gives the plan that is to
-    /// answer it, if any, with the event of sending it.
+    /// Handles a store heartbeat and its report. Returns the plan for the response, if any, and the
+    /// event of sending it.
     pub fn on_store_heartbeat(
         &mut self,
         now: Millis,
@@ -376,11 +381,12 @@ impl UnsafeRecovery {
         if !self.stage.is_running() {
             return (None, None);
         }
-        // First what the store reports, then its plan: the last report of a round makes the plans
-        // of the next, and this store gets its own at once.
+
+        // The report comes first: the last one of a round produces the next round's plans, and this
+        // store then gets its plan at once.
         let has_reported = report.is_some();
-        if let Err(setback) = self.take_in(now, store, report, &mut env) {
-            self.fail(now, setback, env.events);
+        if let Err(failure) = self.take_in(now, store, report, &mut env) {
+            self.fail(now, failure, env.events);
         }
         if has_reported && self.is_refused_in_each_round() {
             return (None, None);
@@ -392,15 +398,16 @@ impl UnsafeRecovery {
     }
 
     /// Whether TiKV will refuse the plan, and PD make the same one again until the timeout
-    /// (pd#5753). Such rounds follow the periodic heartbeats here: at the speed of the network,
-    /// they would fill the history of a run.
+    /// (pd#5753). Here such rounds wait for the periodic heartbeats: at the speed of the network,
+    /// they would flood the event log.
     fn is_refused_in_each_round(&self) -> bool {
         self.lost.detection == Detection::Auto
             && self.stage != RecoveryStage::ExitForceLeader
             && self.knobs.is(DetectedStores::Withheld)
     }
 
-    /// Collects what the heartbeat brings; with the last report, goes on to the next stage.
+    /// Records a heartbeat's report, and plans the next round once all stores have reported. Fails
+    /// on a timeout, or on a heartbeat from a failed store.
     /// PD: `HandleStoreHeartbeat`, `CollectReport`.
     fn take_in(
         &mut self,
@@ -417,20 +424,25 @@ impl UnsafeRecovery {
             self.error.get_or_insert(error);
             self.deadline = now.after(self.plan_timeout_ms().saturating_mul(2));
         }
-        // A store that was given up is alive. Its peers may hold newer data than the recovery has
-        // kept, so it stops.
+
+        // A store that was declared failed is alive. Its peers may hold newer data than the
+        // recovery has kept, so the recovery stops.
         if self.lost.named.contains(&store) {
             let error = RecoveryError::FailedStoreHeard(store);
             let last_event = env.stores.get(&store).and_then(|record| record.last_event);
             return Err(Setback { error, triggers: last_event.into_iter().collect() });
         }
-        // A report for an earlier round shows a state that its plan has since changed.
-        let current = |report: &StoreReport| report.step == self.step;
-        let Some(report) = report.filter(current) else { return Ok(()) };
+
+        let Some(report) = report else { return Ok(()) };
+        // A report for an earlier round shows a state that a plan has since changed.
+        if report.step != self.step {
+            return Ok(());
+        }
         // Of two reports for one round the later counts; only the first may complete the round.
         if !self.lost.alive.contains(&store) || self.reports.insert(store, report).is_some() {
             return Ok(());
         }
+
         let cause = self.sent.get(&store).map(|sent| sent.event).or(self.stage_event);
         let kind = EventKind::StoreReported { store, step: self.step };
         let reported = env.events.emit(now, kind, cause);
@@ -440,7 +452,8 @@ impl UnsafeRecovery {
         self.proceed(now, reported, env)
     }
 
-    /// All have reported: works out what comes next and enters that stage.
+    /// Plans the next round from all stores' reports, and enters its stage. `reported` is the event
+    /// of the last report.
     fn proceed(
         &mut self,
         now: Millis,
@@ -464,13 +477,15 @@ impl UnsafeRecovery {
             paranoid: !self.options.disable_paranoid_check,
             draft: Draft::default(),
         };
-        // The first stage that has something to do; after an error, force leaders are left at most.
+
+        // The first stage that has something to do; after an error, only ExitForceLeader may.
         // PD: `generatePlan`.
         let from = if self.error.is_some() { RecoveryStage::ExitForceLeader } else { self.stage };
         let next = planner.next_stage(from, env.ids);
         let Draft { plans, affected, created, ignored_orphans } = planner.draft;
         self.affected.extend(affected);
         self.created.extend(created);
+
         let stage = match next {
             Ok(Some(stage)) => stage,
             Ok(None) if self.error.is_some() => RecoveryStage::Failed,
@@ -478,6 +493,8 @@ impl UnsafeRecovery {
             Err(error) => return Err(Setback { error, triggers: vec![reported] }),
         };
         self.enter(now, stage, plans, [reported], env.events);
+
+        // Explain each destroyed TiFlash learner that this release leaves as a member.
         for (region, peer) in ignored_orphans {
             let tombstone = env.events.latest(Subject::Peer(region, peer.id));
             let ordered = self.tombstoned(region, peer.store);
@@ -487,11 +504,11 @@ impl UnsafeRecovery {
         Ok(())
     }
 
-    /// Gives up: the first time by asking all force leaders to step down, since they block reads
-    /// and writes; then for good. TiKV's force leaders end by themselves after a while.
+    /// Handles an error. First it asks all force leaders to step down, since they block reads and
+    /// writes; if that fails too, the recovery is Failed, and TiKV's force leaders expire later.
     /// PD: `handleErr`.
-    fn fail(&mut self, now: Millis, setback: Setback, events: &mut EventLog) {
-        let Setback { error, triggers } = setback;
+    fn fail(&mut self, now: Millis, failure: Setback, events: &mut EventLog) {
+        let Setback { error, triggers } = failure;
         self.error.get_or_insert(error);
         let stage = match self.stage {
             RecoveryStage::ExitForceLeader => RecoveryStage::Failed,
@@ -520,13 +537,19 @@ impl UnsafeRecovery {
         triggers: impl IntoIterator<Item = EventId>,
         events: &mut EventLog,
     ) {
-        let starts = stage == RecoveryStage::CollectReport;
-        assert!(starts != self.stage.is_running(), "{} after {}", stage.name(), self.stage.name());
+        let is_first = stage == RecoveryStage::CollectReport;
+        assert!(
+            is_first != self.stage.is_running(),
+            "{} after {}",
+            stage.name(),
+            self.stage.name()
+        );
         self.plans = plans;
         let output = self.describe(stage, self.error.as_ref(), now);
         self.outputs.push(output.clone());
+
         // Up to the end of the first round nothing was changed. PD: `u.step > 1`.
-        self.cache_reset_due = stage == RecoveryStage::Finished && self.base + 1 < self.step;
+        self.cache_reset_due = stage == RecoveryStage::Finished && self.step > self.base + 1;
         self.stage = stage;
         // Each round has a number of its own, so that a late report is not taken for one of this
         // round.
@@ -539,8 +562,9 @@ impl UnsafeRecovery {
         let kind = EventKind::RecoveryStage { stage, step: self.step, output };
         let event = events.emit(now, kind, causes);
         self.stage_event = Some(event);
-        // Up to 8.5.4 these peers stay members of their regions (pd#9624): the events are kept to
-        // say why.
+
+        // Up to 8.5.4 these peers stay members of their regions (pd#9624). Keep the event, which
+        // explains that later.
         if stage == RecoveryStage::TombstoneTiFlashLearner {
             for (store, plan) in &self.plans {
                 let peers = plan.tombstones.iter().map(|region| (*region, *store));
@@ -549,8 +573,8 @@ impl UnsafeRecovery {
         }
     }
 
-    /// The plan for a store that has not reported: once, and again if it takes too long. The plan
-    /// may be empty, which asks for a report and ends force leader. PD: `dispatchPlan`.
+    /// The plan to send to a store that has not reported: once, and again after each plan timeout.
+    /// An empty plan asks for a report and ends force leader. PD: `dispatchPlan`.
     fn dispatch(
         &mut self,
         now: Millis,
@@ -561,11 +585,12 @@ impl UnsafeRecovery {
         if !self.stage.is_running() || !awaited {
             return None;
         }
-        let before = self.sent.get(&store).copied();
-        if before.is_some_and(|sent| now <= sent.expires) {
+        let previous = self.sent.get(&store).copied();
+        if previous.is_some_and(|sent| now <= sent.expires) {
             return None;
         }
-        let causes = self.stage_event.into_iter().chain(before.map(|sent| sent.event));
+
+        let causes = self.stage_event.into_iter().chain(previous.map(|sent| sent.event));
         let event = events.emit(now, EventKind::PlanSent { store, step: self.step }, causes);
         let expires = now.after(self.plan_timeout_ms());
         self.sent.insert(store, Sent { event, expires });
@@ -573,9 +598,9 @@ impl UnsafeRecovery {
         Some((RecoveryPlan { step: self.step, ..plan }, event))
     }
 
-    /// Whether a missed deadline changes the stage. In some releases it does only if the force
-    /// leaders are being left already: PD keeps the error and waits for the missing reports
-    /// (pd#6107). PD 6.5.0: `HandleErr`.
+    /// Whether a missed deadline changes the stage. In some releases it does only in
+    /// ExitForceLeader: otherwise PD keeps the error and waits for the missing reports (pd#6107).
+    /// PD 6.5.0: `HandleErr`.
     fn ends_at_timeout(&self) -> bool {
         match self.knobs.read() {
             RecoveryTimeout::Ignored => self.stage == RecoveryStage::ExitForceLeader,
@@ -585,10 +610,10 @@ impl UnsafeRecovery {
 
     /// Whether the time is up. PD: `checkTimeout`.
     fn is_overdue(&self, now: Millis) -> bool {
-        self.deadline < now
+        now > self.deadline
     }
 
-    /// The plans that were sent and not answered: what a timeout waited for.
+    /// The events of the plans that were sent and not answered, as the causes of a timeout.
     fn unanswered_plans(&self) -> Vec<EventId> {
         let unanswered = self.sent.iter().filter(|(store, _)| !self.reports.contains_key(store));
         unanswered.map(|(_, sent)| sent.event).collect()
@@ -599,7 +624,8 @@ impl UnsafeRecovery {
     }
 }
 
-/// Makes a store's record a tombstone at once. PD: `BuryStore` with force.
+/// Makes a store a Tombstone at once. Returns the event, or `None` if it was one already.
+/// PD: `BuryStore` with force.
 fn make_tombstone(
     now: Millis,
     store: StoreId,

@@ -1,4 +1,6 @@
-//! What each store shall do next: the first stage that has anything to do, and its plans.
+//! Plans the next round of an unsafe recovery: finds the first stage that has anything to do, and
+//! drafts each store's plan for it. A force leader leads its region without a quorum. An orphan is
+//! a member whose store is alive, but has reported no peer of the region.
 
 use crate::base::sorted::{SortedMap, SortedSet};
 
@@ -40,7 +42,7 @@ pub(super) struct Planner<'a> {
     pub(super) draft: Draft,
 }
 
-/// What a [`Planner`] came up with.
+/// The output of a [`Planner`].
 #[derive(Debug, Default)]
 pub(super) struct Draft {
     /// Plans by store. A store without one gets an empty plan.
@@ -61,6 +63,7 @@ pub(super) struct Affected {
 }
 
 impl Affected {
+    /// Records the table or meta region that a changed region belongs to.
     /// PD: `recordAffectedRegion`.
     pub(super) fn record(&mut self, region: &Region) {
         if is_meta(&region.start) {
@@ -78,24 +81,27 @@ impl Affected {
 
 /// Whether an encoded key (at least one group of eight bytes and its marker) starts with `m`.
 fn is_meta(key: &Key) -> bool {
-    9 <= key.bytes().len() && key.bytes().starts_with(b"m")
+    key.bytes().len() >= 9 && key.bytes().starts_with(b"m")
 }
 
 impl Planner<'_> {
     /// The first stage from `from` on that has anything to do; its plans are in the draft. `None`
-    /// when the recovery is through. PD: `generatePlan`.
+    /// when the recovery is complete. PD: `generatePlan`.
     ///
     /// # Errors
-    /// What makes the recovery give up.
+    /// The error with which the recovery fails.
     pub(super) fn next_stage(
         &mut self,
         from: RecoveryStage,
         ids: &mut IdAllocator,
     ) -> Result<Option<RecoveryStage>, RecoveryError> {
-        let due = |stage: &&RecoveryStage| from <= **stage;
-        let again = if from <= RecoveryStage::DemoteFailedVoter { &CHANGING[..] } else { &[] };
-        let closing = CLOSING.iter().filter(due);
-        for stage in CHANGING.iter().filter(due).chain(again).chain(closing) {
+        let is_ahead = |stage: &&RecoveryStage| **stage >= from;
+        let first_pass = CHANGING.iter().filter(is_ahead);
+        // A demotion may reveal more work, so these stages are all tried once more.
+        let second_pass =
+            if from <= RecoveryStage::DemoteFailedVoter { &CHANGING[..] } else { &[] };
+        let closing = CLOSING.iter().filter(is_ahead);
+        for stage in first_pass.chain(second_pass).chain(closing) {
             if self.plan(*stage, ids)? {
                 return Ok(Some(*stage));
             }
@@ -124,20 +130,20 @@ impl Planner<'_> {
 
     /// The newest regions that cannot elect a leader by themselves.
     fn leaderless(&self) -> Vec<Reported<'_>> {
-        let cannot =
-            |item: &Reported<'_>| !self.lost.can_elect_leader(item.region(), Quorum::Joint);
-        self.survey.newest().filter(cannot).collect()
+        let lacks_quorum =
+            |newest: &Reported<'_>| !self.lost.can_elect_leader(newest.region(), Quorum::Joint);
+        self.survey.newest().filter(lacks_quorum).collect()
     }
 
-    /// A TiFlash learner with the newest log cannot lead, and any other leader would lack what it
-    /// has: it is destroyed, and the region goes on with the next best peer.
+    /// Destroys each TiFlash learner that has the newest log of a region without a quorum. It
+    /// cannot lead, and any other leader would lack its entries. Returns whether there was one.
     /// PD: `generateTombstoneTiFlashLearnerPlan`.
     fn tombstone_tiflash_learners(&mut self) -> bool {
         let mut tombstones = Vec::new();
-        for item in self.leaderless() {
-            let leader = self.leader_for(item.region());
+        for newest in self.leaderless() {
+            let leader = self.leader_for(newest.region());
             if self.engine(leader.store) == Some(Engine::TiFlash) {
-                tombstones.push((leader.store, item.report.region.clone()));
+                tombstones.push((leader.store, newest.report.region.clone()));
             }
         }
         for (store, region) in &tombstones {
@@ -147,28 +153,29 @@ impl Planner<'_> {
         !tombstones.is_empty()
     }
 
-    /// Leaders for the regions that have none. Those with an uncommitted merge come first, in a
-    /// stage of their own: a new leader's empty entry would keep the merge's target from catching
-    /// up with its source.
+    /// Chooses a force leader for each region without a quorum, and returns whether there was one.
+    /// Regions with an uncommitted merge come first, in a stage of their own: a new leader's empty
+    /// entry would keep the merge's target from catching up with its source.
     /// PD: `generateForceLeaderPlan`.
     fn force_leaders(&mut self, merges_only: MergesOnly) -> Result<bool, RecoveryError> {
         let mut leaders = Vec::new();
-        for item in self.leaderless() {
-            if self.force_leader_of(item.region().id).is_some() {
+        for newest in self.leaderless() {
+            if self.force_leader_of(newest.region().id).is_some() {
                 continue;
             }
-            match (merges_only, item.report.has_commit_merge) {
+            match (merges_only, newest.report.has_commit_merge) {
                 (MergesOnly::Yes, false) => {}
                 (MergesOnly::No, true) => {
-                    return Err(RecoveryError::UnexpectedCommitMerge(item.report.clone()));
+                    return Err(RecoveryError::UnexpectedCommitMerge(newest.report.clone()));
                 }
                 (MergesOnly::Yes, true) | (MergesOnly::No, false) => {
-                    // The best log may belong to a peer with an older epoch than `item`'s.
-                    let leader = self.leader_for(item.region());
+                    // The best log may belong to a peer with an older epoch than `newest`'s.
+                    let leader = self.leader_for(newest.region());
                     leaders.push((leader.store, leader.report.region.clone()));
                 }
             }
         }
+
         for (store, region) in &leaders {
             self.force_leader(*store, region);
         }
@@ -182,14 +189,16 @@ impl Planner<'_> {
         Ok(true)
     }
 
+    /// Adds the order to become force leader of `region` to a store's plan.
     fn force_leader(&mut self, store: StoreId, region: &Region) {
         let detected = self.detected_stores(region);
         let named = &self.lost.named;
-        let new = || ForceLeaderPlan {
+        let new_plan = || ForceLeaderPlan {
             failed_stores: named.iter().copied().collect(),
             enter_force_leaders: Vec::new(),
         };
-        let plan = self.draft.plans.entry(store).or_default().force_leader.get_or_insert_with(new);
+        let plan =
+            self.draft.plans.entry(store).or_default().force_leader.get_or_insert_with(new_plan);
         plan.enter_force_leaders.push(region.id);
         for failed in detected {
             if !plan.failed_stores.contains(&failed) {
@@ -199,7 +208,8 @@ impl Planner<'_> {
         self.draft.affected.record(region);
     }
 
-    /// With `--auto-detect` no failed stores are named: those of the region's failed peers.
+    /// The stores of the region's failed peers, which `--auto-detect` adds to the plan, as its
+    /// command names none.
     fn detected_stores(&self, region: &Region) -> Vec<StoreId> {
         if self.lost.detection == Detection::Named || self.knobs.is(DetectedStores::Withheld) {
             return Vec::new();
@@ -207,13 +217,13 @@ impl Planner<'_> {
         self.failed_peers(region).iter().map(|peer| peer.store).collect()
     }
 
-    /// Each force leader demotes the failed voters of its region. A region without a force leader,
-    /// such as one that has just been split off, is left for the next round. PD:
-    /// `generateDemoteFailedVoterPlan`.
+    /// Orders each force leader to demote the failed voters of its region, and returns whether
+    /// there was one. A region without a force leader, such as one that has just been split off, is
+    /// left for the next round. PD: `generateDemoteFailedVoterPlan`.
     fn demote_failed_voters(&mut self) -> bool {
         let mut demotes = Vec::new();
-        for item in self.leaderless() {
-            if let Some(leader) = self.force_leader_of(item.region().id) {
+        for newest in self.leaderless() {
+            if let Some(leader) = self.force_leader_of(newest.region().id) {
                 demotes.push((leader.store, leader.report.region.clone()));
             }
         }
@@ -227,10 +237,10 @@ impl Planner<'_> {
         !demotes.is_empty()
     }
 
-    /// Destroys peers of regions whose keys newer regions cover, and that cannot elect a leader,
-    /// and peers that know no members.
+    /// Destroys the peers that cannot elect a leader and whose keys newer regions cover, and those
+    /// that know no members. Returns whether there was one.
     fn tombstone_stale_peers(&mut self) -> bool {
-        let mut found = false;
+        let mut has_stale = false;
         let reports = self.reports;
         for (store, report) in reports {
             for peer in &report.peer_reports {
@@ -240,26 +250,30 @@ impl Planner<'_> {
                 {
                     self.plan_of(*store).tombstones.push(region.id);
                     self.draft.affected.record(region);
-                    found = true;
+                    has_stale = true;
                 }
             }
         }
-        found
+        has_stale
     }
 
-    /// An empty plan makes a store's force leaders step down.
+    /// Gives each store with a force leader an empty plan, which makes them step down. Returns
+    /// whether there was one.
     /// PD: `generateExitForceLeaderPlan`.
     fn exit_force_leaders(&mut self) -> bool {
-        let leading = |report: &StoreReport| report.peer_reports.iter().any(|p| p.is_force_leader);
         let reports = self.reports;
-        for (store, _) in reports.iter().filter(|(_, report)| leading(report)) {
-            self.plan_of(*store);
+        let mut has_force_leader = false;
+        for (store, report) in reports {
+            if report.peer_reports.iter().any(|peer| peer.is_force_leader) {
+                self.draft.plans.entry(*store).or_default();
+                has_force_leader = true;
+            }
         }
-        reports.values().any(leading)
+        has_force_leader
     }
 
-    /// The peers a force leader shall demote or remove. None if leaving the joint state is enough
-    /// to regain a quorum: then TiKV does just that. PD: `getFailedPeers`.
+    /// The peers that a force leader shall demote or remove. Empty if leaving the joint state is
+    /// enough to regain a quorum: then TiKV does just that. PD: `getFailedPeers`.
     fn failed_peers(&self, region: &Region) -> Vec<Peer> {
         if self.lost.can_elect_leader(region, Quorum::Incoming) {
             return Vec::new();
@@ -267,14 +281,15 @@ impl Planner<'_> {
         let is_orphaned = |peer: &Peer| {
             self.survey.is_orphan(region.id, peer) && self.knobs.is(OrphanedPeers::List)
         };
-        let listed = |peer: &&Peer| self.lost.has_failed(peer) || is_orphaned(peer);
-        let counts = |peer: &&Peer| match peer.role {
+        let is_lost = |peer: &&Peer| self.lost.has_failed(peer) || is_orphaned(peer);
+        // Older releases list only the voters.
+        let has_listed_role = |peer: &&Peer| match peer.role {
             PeerRole::Voter | PeerRole::IncomingVoter => true,
             PeerRole::Learner | PeerRole::DemotingVoter => {
                 self.knobs.is(FailedStoresFrom::AllPeers)
             }
         };
-        region.peers.iter().filter(listed).filter(counts).copied().collect()
+        region.peers.iter().filter(is_lost).filter(has_listed_role).copied().collect()
     }
 
     /// The learners [`Planner::failed_peers`] passes over because of [`OrphanedPeers::Ignore`].
@@ -295,6 +310,7 @@ impl Planner<'_> {
         self.survey.peers(region).iter().copied().find(|peer| peer.report.is_force_leader)
     }
 
+    /// The best of the region's reported peers, by this release's comparison of logs.
     fn leader_for(&self, region: &Region) -> Reported<'_> {
         let chosen = |choice| select_leader(self.survey.peers(region.id), self.stores, choice);
         self.knobs

@@ -1,4 +1,4 @@
-//! Which of a region's surviving peers is to lead it: the one with the most advanced log.
+//! Selects a region's force leader: the surviving peer with the most advanced log.
 
 use std::cmp::Ordering;
 
@@ -8,23 +8,26 @@ use crate::base::release::LeaderChoice;
 use crate::base::store::Engine;
 use crate::pd::stores::StoreTable;
 
-/// The peer that loses the least. `None` only if there is no peer. PD: `selectLeader`.
+/// The peer that loses the fewest writes; `None` only if there is no peer. PD: `selectLeader`.
 pub(super) fn select_leader<'a>(
     peers: &[Reported<'a>],
     stores: &StoreTable,
     choice: LeaderChoice,
 ) -> Option<Reported<'a>> {
     let (first, rest) = peers.split_first()?;
-    let better = |leader: Reported<'a>, peer: &Reported<'a>| {
-        if is_raft_stale(&leader, peer, stores, choice) { *peer } else { leader }
-    };
-    Some(rest.iter().fold(*first, better))
+    let mut leader = first;
+    for peer in rest {
+        if is_raft_stale(leader, peer, stores, choice) {
+            leader = peer;
+        }
+    }
+    Some(*leader)
 }
 
 /// Whether the leader chosen so far must give way to the next peer. PD: `isRaftStale`.
 ///
-/// Not symmetric where logs are equal: a leader that may not lead, or only as a learner, gives
-/// way to any other, whatever that one is.
+/// With equal logs this is not symmetric: a leader that is not on a TiKV gives way to any peer, and
+/// a learner to any peer on a TiKV.
 fn is_raft_stale(
     leader: &Reported<'_>,
     next: &Reported<'_>,
@@ -40,15 +43,15 @@ fn is_raft_stale(
     }
 }
 
-/// How far the log goes: by term; by the last or the applied index, whichever is higher; by last
-/// index; by commit index.
+/// The key by which logs are compared: the term; the last index, or in later releases the applied
+/// index if that is higher; the last index; the commit index.
 fn log_position(peer: &Reported<'_>, choice: LeaderChoice) -> (u64, u64, u64, u64) {
     let report = peer.report;
-    let reach = match choice {
+    let highest_index = match choice {
         LeaderChoice::Log => report.last_index,
         LeaderChoice::AppliedToo => report.last_index.max(report.applied),
     };
-    (report.term, reach, report.last_index, report.commit)
+    (report.term, highest_index, report.last_index, report.commit)
 }
 
 fn is_tikv(peer: &Reported<'_>, stores: &StoreTable) -> bool {

@@ -1,4 +1,4 @@
-//! What `unsafe remove-failed-stores show` prints, in the words of the release.
+//! The output of `unsafe remove-failed-stores show`, in the wording of each release.
 
 use crate::base::sorted::SortedMap;
 use std::fmt::Display;
@@ -18,8 +18,8 @@ use super::lost::Detection;
 impl UnsafeRecovery {
     /// What pd-ctl prints at `now`.
     ///
-    /// In PD this very question notices that the time is up; here that shows in the answer alone,
-    /// and takes effect with the next store heartbeat.
+    /// In PD this very request triggers an overdue timeout. Here the output only shows it, and it
+    /// takes effect with the next store heartbeat.
     pub fn show(&self, now: Millis) -> Vec<StageOutput> {
         if self.stage == RecoveryStage::Idle {
             let info = stage_info(self.stage, self.knobs.shown().show_words).to_owned();
@@ -33,19 +33,22 @@ impl UnsafeRecovery {
             output.push(self.report_status(now));
             return output;
         }
+
         let overdue = RecoveryError::Timeout { deadline: self.deadline };
         let error = Some(self.error.as_ref().unwrap_or(&overdue));
         if self.stage == RecoveryStage::ExitForceLeader {
             output.push(self.describe(RecoveryStage::Failed, error, now));
         } else {
             output.push(self.describe(RecoveryStage::ExitForceLeader, error, now));
-            let nobody = self.lost.alive.iter().map(|s| (*s, StoreProgress::NotDispatched));
-            output.push(status_of(&SortedMap::from_iter(nobody), now));
+            let undispatched =
+                self.lost.alive.iter().map(|store| (*store, StoreProgress::NotDispatched));
+            output.push(status_of(&SortedMap::from_iter(undispatched), now));
         }
         output
     }
 
-    /// The entry for entering `stage` with the plans there are. PD: `changeStage`.
+    /// The entry that `show` prints for entering `stage`, with the current plans.
+    /// PD: `changeStage`.
     pub(super) fn describe(
         &self,
         stage: RecoveryStage,
@@ -71,6 +74,7 @@ impl UnsafeRecovery {
         StageOutput { info: self.headline(stage, error), time: Some(now), actions, details }
     }
 
+    /// The `info` line of a stage's entry.
     fn headline(&self, stage: RecoveryStage, error: Option<&RecoveryError>) -> String {
         let words = self.knobs.shown().show_words;
         let info = stage_info(stage, words);
@@ -94,17 +98,22 @@ impl UnsafeRecovery {
         }
     }
 
+    /// The details of the CollectReport stage: the failed stores and the command's options.
     fn collect_lines(&self) -> Vec<String> {
-        let stores = match self.knobs.shown().show_words {
-            ShowWords::OneString => None,
-            ShowWords::Details | ShowWords::Capitals => Some(self.failed_stores_line()),
-        };
-        let unchecked = self.options.disable_paranoid_check;
-        let unchecked = unchecked.then(|| "paranoid check disabled".to_owned());
-        let timeout = self.options.plan_timeout_s.map(|seconds| {
-            format!("plan execution timeout {}", duration(seconds.saturating_mul(SECOND)))
-        });
-        stores.into_iter().chain(unchecked).chain(timeout).collect()
+        let mut lines = Vec::new();
+        match self.knobs.shown().show_words {
+            // These releases name the stores in the headline.
+            ShowWords::OneString => {}
+            ShowWords::Details | ShowWords::Capitals => lines.push(self.failed_stores_line()),
+        }
+        if self.options.disable_paranoid_check {
+            lines.push("paranoid check disabled".to_owned());
+        }
+        if let Some(seconds) = self.options.plan_timeout_s {
+            let timeout = duration(seconds.saturating_mul(SECOND));
+            lines.push(format!("plan execution timeout {timeout}"));
+        }
+        lines
     }
 
     fn failed_stores_line(&self) -> String {
@@ -118,7 +127,7 @@ impl UnsafeRecovery {
         }
     }
 
-    /// PD: `getAffectedTableDigest`.
+    /// The summary of affected tables and created regions. PD: `getAffectedTableDigest`.
     fn affected_lines(&self) -> Vec<String> {
         let mut lines = Vec::new();
         let meta_regions = &self.affected.meta_regions;
@@ -129,10 +138,11 @@ impl UnsafeRecovery {
         if !tables.is_empty() {
             lines.push(format!("affected table ids: {}", comma_separated(tables)));
         }
-        lines.push(match self.created.is_empty() {
-            true => "no newly created empty regions".to_owned(),
-            false => format!("newly created empty regions: {}", comma_separated(&self.created)),
-        });
+        if self.created.is_empty() {
+            lines.push("no newly created empty regions".to_owned());
+        } else {
+            lines.push(format!("newly created empty regions: {}", comma_separated(&self.created)));
+        }
         lines
     }
 
@@ -150,20 +160,26 @@ impl UnsafeRecovery {
     }
 }
 
+/// The entry that says which stores have reported in this round.
 fn status_of(progress: &SortedMap<StoreId, StoreProgress>, now: Millis) -> StageOutput {
-    let those = |wanted: StoreProgress| {
-        comma_separated(progress.iter().filter(|(_, is)| **is == wanted).map(|(store, _)| store))
+    let stores_with = |wanted: StoreProgress| {
+        comma_separated(
+            progress.iter().filter(|(_, state)| **state == wanted).map(|(store, _)| store),
+        )
     };
     let total = progress.len();
-    let reported = progress.values().filter(|is| **is == StoreProgress::Reported).count();
+    let reported = progress.values().filter(|state| **state == StoreProgress::Reported).count();
     if reported == total {
         let info = format!("Collected reports from all {total} alive stores");
         return StageOutput { info, time: Some(now), ..StageOutput::default() };
     }
     let details = vec![
-        format!("Stores that have not dispatched plan: {}", those(StoreProgress::NotDispatched)),
-        format!("Stores that have reported to PD: {}", those(StoreProgress::Reported)),
-        format!("Stores that have not reported to PD: {}", those(StoreProgress::Dispatched)),
+        format!(
+            "Stores that have not dispatched plan: {}",
+            stores_with(StoreProgress::NotDispatched)
+        ),
+        format!("Stores that have reported to PD: {}", stores_with(StoreProgress::Reported)),
+        format!("Stores that have not reported to PD: {}", stores_with(StoreProgress::Dispatched)),
     ];
     StageOutput {
         info: format!("Collecting reports from alive stores({reported}/{total})"),
@@ -183,7 +199,7 @@ impl ShowWords {
     }
 }
 
-/// What PD prints of a stage before its particulars. PD: `changeStage`.
+/// The fixed part of a stage's headline. PD: `changeStage`.
 fn stage_info(stage: RecoveryStage, words: ShowWords) -> &'static str {
     use ShowWords::{Capitals, Details, OneString};
     match (stage, words) {
@@ -210,7 +226,7 @@ fn stage_info(stage: RecoveryStage, words: ShowWords) -> &'static str {
     }
 }
 
-/// The error in the words of the release; as [`RecoveryError`] prints it, they are those of 7.5.
+/// The error in the release's wording. [`RecoveryError`] itself prints that of 7.5.
 fn error_text(error: &RecoveryError, words: ShowWords) -> String {
     match (error, words) {
         (RecoveryError::FailedStoreHeard(store), ShowWords::OneString | ShowWords::Details) => {
@@ -220,7 +236,7 @@ fn error_text(error: &RecoveryError, words: ShowWords) -> String {
     }
 }
 
-/// One plan in words; empty for an empty plan.
+/// The lines that describe one store's plan; none for an empty plan.
 fn action_lines(plan: &RecoveryPlan) -> Vec<String> {
     let leaders = plan.force_leader.iter().map(|plan| {
         format!("force leader on regions: {}", comma_separated(&plan.enter_force_leaders))
@@ -266,10 +282,10 @@ pub(super) fn peer_report_text(report: &PeerReport) -> String {
         "raft_state:<hard_state:<{hard_state}> {last_index}> region_state:<region:<{} > > ",
         region_text(&report.region)
     );
-    for (name, set) in
+    for (name, is_set) in
         [("is_force_leader", report.is_force_leader), ("has_commit_merge", report.has_commit_merge)]
     {
-        if set {
+        if is_set {
             text.push_str(&format!("{name}:true "));
         }
     }
@@ -278,27 +294,27 @@ pub(super) fn peer_report_text(report: &PeerReport) -> String {
 
 /// Fields as protobuf's compact text has them: a space after each, zeros left out.
 fn number_fields(fields: &[(&str, u64)]) -> String {
-    let set = fields.iter().filter(|(_, value)| *value != 0);
-    set.map(|(name, value)| format!("{name}:{value} ")).collect()
+    let nonzero = fields.iter().filter(|(_, value)| *value != 0);
+    nonzero.map(|(name, value)| format!("{name}:{value} ")).collect()
 }
 
-/// A moment as Go prints one: local wall clock, zone, and the monotonic clock, which here counts
-/// from the beginning of the run.
-pub(super) fn moment_text(at: Millis) -> String {
-    let wall_ms = WALL_CLOCK_START_MS + at.0 + UTC_OFFSET_MS;
+/// A time as Go prints it: local wall clock, zone, and the monotonic clock, which here counts from
+/// the start of the run.
+pub(super) fn moment_text(time: Millis) -> String {
+    let wall_ms = WALL_CLOCK_START_MS + time.0 + UTC_OFFSET_MS;
     let (year, month, day) = civil_date(wall_ms / DAY);
-    let in_day = wall_ms % DAY;
-    let fraction = match in_day % 1_000 {
+    let ms_of_day = wall_ms % DAY;
+    let fraction = match ms_of_day % 1_000 {
         0 => String::new(),
         ms => format!(".{ms:03}").trim_end_matches('0').to_owned(),
     };
     format!(
         "{year}-{month:02}-{day:02} {:02}:{:02}:{:02}{fraction} +0800 CST m=+{}.{:03}000000",
-        in_day / 3_600_000,
-        in_day / 60_000 % 60,
-        in_day / 1_000 % 60,
-        at.0 / 1_000,
-        at.0 % 1_000
+        ms_of_day / 3_600_000,
+        ms_of_day / 60_000 % 60,
+        ms_of_day / 1_000 % 60,
+        time.0 / 1_000,
+        time.0 % 1_000
     )
 }
 

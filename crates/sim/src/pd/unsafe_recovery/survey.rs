@@ -1,5 +1,5 @@
-//! What the reports of all alive stores say together: the newest version of each region, arranged
-//! by range, and the members that no store reported.
+//! Combines the reports of all alive stores: the newest version of each region, arranged by range,
+//! and the orphans, which are members that their alive store did not report.
 
 use crate::base::sorted::{Order, SortedMap, SortedSet};
 use std::cmp::Reverse;
@@ -29,7 +29,7 @@ impl<'a> Reported<'a> {
     }
 }
 
-/// All reports of one round, looked at together. PD: `buildUpFromReports`.
+/// The combined reports of one round. PD: `buildUpFromReports`.
 #[derive(Debug)]
 pub(super) struct Survey<'a> {
     /// Every report, by region; a region's by ascending store id.
@@ -40,7 +40,7 @@ pub(super) struct Survey<'a> {
 }
 
 impl<'a> Survey<'a> {
-    /// Looks at one round's reports.
+    /// Groups one round's reports by region, and finds the newest regions and their orphans.
     pub(super) fn of(reports: &'a SortedMap<StoreId, StoreReport>, lost: &Lost) -> Survey<'a> {
         let mut peers: SortedMap<RegionId, Vec<Reported<'a>>> = SortedMap::new();
         for (store, store_report) in reports {
@@ -49,15 +49,21 @@ impl<'a> Survey<'a> {
                 peers.entry(report.region.id).or_default().push(reported);
             }
         }
-        let mut newest: Vec<Reported<'a>> = peers.values().filter_map(|all| latest(all)).collect();
+
+        let mut newest: Vec<Reported<'a>> =
+            peers.values().filter_map(|reports| latest(reports)).collect();
         let orphans = newest
             .iter()
-            .map(|item| (item.region().id, orphans_of(item.region(), &peers, lost)))
+            .map(|reported| (reported.region().id, orphans_of(reported.region(), &peers, lost)))
             .filter(|(_, orphans)| !orphans.is_empty());
         let orphans = SortedMap::from_iter(orphans);
-        newest.order_by_key(|item| Reverse(item.region().epoch));
+
+        // Of overlapping regions the tree keeps the first, so the newest epochs go first.
+        newest.order_by_key(|reported| Reverse(reported.region().epoch));
         let mut tree = NewestTree::default();
-        newest.into_iter().for_each(|item| tree.insert(item));
+        for reported in newest {
+            tree.insert(reported);
+        }
         Survey { peers, newest: tree, orphans }
     }
 
@@ -96,22 +102,31 @@ impl<'a> Survey<'a> {
     }
 }
 
-/// The report with the highest epoch, the lowest store first; none if no peer knows its members.
+/// The first report with the highest epoch; `None` if that peer does not know its members.
 fn latest<'a>(peers: &[Reported<'a>]) -> Option<Reported<'a>> {
-    let newer = |a: Reported<'a>, b: &Reported<'a>| {
-        if a.region().epoch < b.region().epoch { *b } else { a }
-    };
-    let (first, rest) = peers.split_first()?;
-    Some(rest.iter().fold(*first, newer)).filter(Reported::is_initialized)
+    let (mut latest, rest) = peers.split_first()?;
+    for peer in rest {
+        if peer.region().epoch > latest.region().epoch {
+            latest = peer;
+        }
+    }
+    latest.is_initialized().then_some(*latest)
 }
 
+/// The members of a region's newest version whose stores have not failed, and did not report it.
 fn orphans_of(
     newest: &Region,
     peers: &SortedMap<RegionId, Vec<Reported<'_>>>,
     lost: &Lost,
 ) -> Vec<Peer> {
-    let reported = |peer: &Peer| peers[&newest.id].iter().any(|item| item.store == peer.store);
-    newest.peers.iter().filter(|peer| !lost.has_failed(peer) && !reported(peer)).copied().collect()
+    let is_reported =
+        |peer: &Peer| peers[&newest.id].iter().any(|report| report.store == peer.store);
+    newest
+        .peers
+        .iter()
+        .filter(|peer| !lost.has_failed(peer) && !is_reported(peer))
+        .copied()
+        .collect()
 }
 
 /// Regions by range, none overlapping another. PD: `regionTree`.
@@ -122,10 +137,10 @@ struct NewestTree<'a> {
 }
 
 impl<'a> NewestTree<'a> {
-    /// Adds a region unless it overlaps one that is there, which is at least as new: regions come
-    /// in descending order of epoch.
-    fn insert(&mut self, item: Reported<'a>) {
-        let region = item.region();
+    /// Adds a region unless it overlaps one in the tree, which is at least as new: regions are
+    /// inserted in descending order of epoch.
+    fn insert(&mut self, reported: Reported<'a>) {
+        let region = reported.region();
         if let Some(newer) = self.overlapped_by(region) {
             assert!(
                 region.epoch <= newer.epoch,
@@ -136,11 +151,11 @@ impl<'a> NewestTree<'a> {
             return;
         }
         assert!(self.ids.insert(region.id), "region {} is inserted twice", region.id);
-        self.by_start.insert(&region.start, item);
+        self.by_start.insert(&region.start, reported);
     }
 
-    /// A region there that shares a key with this one. As the regions there are disjoint, only
-    /// the two neighbours of its start key can.
+    /// A region in the tree that overlaps this one. As those are disjoint, only the two neighbours
+    /// of its start key have to be checked.
     fn overlapped_by(&self, region: &Region) -> Option<&'a Region> {
         let left = self.by_start.range::<Key, _>(..=&region.start).next_back();
         let right = self
@@ -150,7 +165,7 @@ impl<'a> NewestTree<'a> {
         [left, right]
             .into_iter()
             .flatten()
-            .map(|(_, item)| item.region())
+            .map(|(_, reported)| reported.region())
             .find(|other| other.overlaps(region))
     }
 }

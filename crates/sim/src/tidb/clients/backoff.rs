@@ -1,8 +1,8 @@
-//! How long a client waits between the tries of one request, and when it gives up.
+//! How long a client waits between the attempts of one request, and when it gives up.
 //! client-go: `config/retry/{config,backoff}.go`.
 //!
-//! client-go draws some waits from between half of what follows here and all of it, so that
-//! clients do not come back together. Here each is the mean of that: nothing is drawn.
+//! client-go adds *jitter* to some delays: it draws them between half and all of their nominal
+//! value, so that clients do not retry together. The simulation uses the mean instead.
 
 use super::RequestKind;
 use crate::base::ids::SECOND;
@@ -10,7 +10,7 @@ use crate::base::ids::SECOND;
 /// client-go: `TsoMaxBackoff`, doubled by `tidb_backoff_weight`.
 const TIMESTAMP_PATIENCE_MS: u64 = 2 * 15 * SECOND;
 
-/// What a client waits for.
+/// Why a client backs off. Each cause has its own sequence of delays.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) enum Cause {
     /// A store did not answer: `BoTiKVRPC`.
@@ -21,7 +21,7 @@ pub(super) enum Cause {
     RegionMiss,
     /// The region has no leader, or is being merged: `BoRegionScheduling`.
     RegionScheduling,
-    /// Unsafe recovery has the region: `BoRegionRecoveryInProgress`.
+    /// The Region is under unsafe recovery: `BoRegionRecoveryInProgress`.
     RecoveryInProgress,
     /// A disk is full: `BoTiKVDiskFull`.
     DiskFull,
@@ -30,7 +30,7 @@ pub(super) enum Cause {
 const CAUSES: usize = Cause::DiskFull as usize + 1;
 
 impl Cause {
-    /// The first wait and the longest, in milliseconds, and whether they are drawn.
+    /// The first and the longest delay in milliseconds, and whether they have jitter.
     fn bounds(self) -> (u64, u64, bool) {
         match self {
             Cause::TikvRpc => (100, 2_000, true),
@@ -42,18 +42,19 @@ impl Cause {
     }
 }
 
-/// The waits of one request so far.
+/// The backoffs of one request so far.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Backoff {
+    /// How often it has waited, by cause.
     waits: [u32; CAUSES],
     slept_ms: u64,
 }
 
 impl Backoff {
-    /// How long to wait this time, in milliseconds: twice as long as the last time for the same
-    /// cause. `None` where the request has waited too long in all, and fails.
-    pub(super) fn wait(&mut self, ask: RequestKind, cause: Cause) -> Option<u64> {
-        self.wait_at_most(patience(ask), cause)
+    /// The delay before the next attempt, in milliseconds. `None` if the request has used up its
+    /// budget, and fails.
+    pub(super) fn wait(&mut self, kind: RequestKind, cause: Cause) -> Option<u64> {
+        self.wait_at_most(patience(kind), cause)
     }
 
     /// The same for a timestamp, for which TiDB has a budget of its own.
@@ -61,20 +62,24 @@ impl Backoff {
         self.wait_at_most(TIMESTAMP_PATIENCE_MS, Cause::PdRpc)
     }
 
-    fn wait_at_most(&mut self, patience_ms: u64, cause: Cause) -> Option<u64> {
-        if patience_ms <= self.slept_ms {
+    /// The next delay for `cause`, twice the previous one up to a limit. `None` once the delays
+    /// have added up to `budget_ms`.
+    fn wait_at_most(&mut self, budget_ms: u64, cause: Cause) -> Option<u64> {
+        if self.slept_ms >= budget_ms {
             return None;
         }
-        let (first, longest, is_drawn) = cause.bounds();
+        let (first_ms, longest_ms, has_jitter) = cause.bounds();
         let waits = &mut self.waits[cause as usize];
-        let whole = first.saturating_mul(1 << (*waits).min(20)).min(longest);
+        // The cap on the exponent keeps the shift from overflowing.
+        let nominal_ms = first_ms.saturating_mul(1 << (*waits).min(20)).min(longest_ms);
         *waits += 1;
-        let wait = if is_drawn { whole - whole / 4 } else { whole };
-        self.slept_ms += wait;
-        Some(wait)
+
+        let delay_ms = if has_jitter { nominal_ms - nominal_ms / 4 } else { nominal_ms };
+        self.slept_ms += delay_ms;
+        Some(delay_ms)
     }
 
-    /// What decides the future.
+    /// The state packed into one number, for the run's fingerprint.
     pub(super) fn digest(&self) -> u64 {
         let [others @ .., disk_full] = self.waits;
         others.iter().fold(self.slept_ms + u64::from(disk_full), |digest, waits| {
@@ -83,10 +88,10 @@ impl Backoff {
     }
 }
 
-/// How long a request waits in all: TiDB's `tidb_backoff_weight` doubles what client-go's callers
-/// say. client-go: `getMaxBackoff`, `PrewriteMaxBackoff`.
-fn patience(ask: RequestKind) -> u64 {
-    match ask {
+/// How long a request may wait in total: client-go's limit, doubled by TiDB's
+/// `tidb_backoff_weight`. client-go: `getMaxBackoff`, `PrewriteMaxBackoff`.
+fn patience(kind: RequestKind) -> u64 {
+    match kind {
         RequestKind::Read => 2 * 20 * SECOND,
         RequestKind::Write => 2 * 40 * SECOND,
     }

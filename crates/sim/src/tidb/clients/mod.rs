@@ -1,14 +1,14 @@
-//! Clients: TiDB's reads and writes of tables at a steady rate, and queries that only TiFlash may
-//! answer. Each region of a table is asked for the key that it began with when the rate was set.
+//! Simulated clients: TiDB's reads and writes of tables at a steady rate, and queries that only
+//! TiFlash may answer. Each Region of a table is a *target*, whose requests all go to one key: its
+//! start key when the rate was set. Start reading at `Clients::handle_request_due`.
 //!
-//! Each try needs a timestamp from PD first. TiDB reaches PD whenever PD has a leader.
+//! Each attempt first needs a timestamp from PD. TiDB reaches PD whenever PD has a leader.
 //!
-//! Requests are routed as TiDB's client does it (client-go: `region_cache.go`): by a cached region
-//! and leader, else by PD. An answer that names another leader is followed at once; any other error
-//! corrects the route and makes the client wait before it tries again, as client-go backs off. Each
-//! region gets one request after the other, at the rate set or as slowly as answers come. Clients
-//! reach every store, whatever is wrong with the network between the stores; the way there takes no
-//! time.
+//! Requests are routed as in TiDB's client (client-go: `region_cache.go`), by a *route*: the cached
+//! Region and leader, loaded from PD. A response that names another leader is followed at once. Any
+//! other error corrects the route, and makes the client back off before it retries. Each Region
+//! gets one request after the other, at the set rate or as slowly as responses come. Clients reach
+//! every store without delay, whatever faults the network between the stores has.
 
 mod backoff;
 pub(crate) mod tiflash;
@@ -28,31 +28,31 @@ use crate::world::context::Context;
 use crate::world::event_queue::Scheduled;
 use crate::world::meters::{Counter, Timing};
 
-/// How many leaders one after the other are believed before the client waits.
+/// How many times in a row a client follows NotLeader responses before it backs off.
 const ATTEMPTS: usize = 3;
 
 #[derive(Debug, Default)]
 pub struct Clients {
-    /// Requests a minute and region.
+    /// Requests per minute and Region.
     rates: SortedMap<(RequestKind, TableId), u64>,
-    /// TiFlash queries a minute.
+    /// TiFlash queries per minute.
     query_rates: SortedMap<TableId, u64>,
     targets: SortedMap<RegionId, ClientRegion>,
-    /// Whose next request is on the queue.
+    /// The targets whose next request is in the event queue.
     armed: SortedSet<(RequestKind, RegionId)>,
     armed_queries: SortedSet<TableId>,
 }
 
-/// What clients ask a region for, and the way there.
+/// The clients' state for one Region: the key that they request, and the route to it.
 #[derive(Debug)]
 struct ClientRegion {
     table: TableId,
     key: Key,
     route: Option<Route>,
-    /// The waits of the read and of the write under way.
+    /// The backoffs of the current write and read, indexed by [`RequestKind`].
     backoffs: [Backoff; 2],
     timestamp_backoffs: [Backoff; 2],
-    /// When each of the two was first tried.
+    /// When the current write and read were first attempted.
     began: [Option<Millis>; 2],
 }
 
@@ -63,88 +63,91 @@ struct Route {
     /// The version of its epoch; a client's request does not depend on the members.
     version: u64,
     voters: Vec<Peer>,
-    /// Which of them is taken for the leader.
+    /// The index of the voter that is assumed to be the leader.
     leader: usize,
 }
 
 impl Clients {
-    /// Requests a minute and region, by kind and table.
+    /// Requests per minute and Region, by kind and table.
     pub fn rates(&self) -> impl Iterator<Item = (RequestKind, TableId, u64)> {
-        self.rates.iter().map(|((ask, table), rate)| (*ask, *table, *rate))
+        self.rates.iter().map(|((kind, table), rate)| (*kind, *table, *rate))
     }
 
-    /// Queries a minute that only TiFlash may answer, by table.
+    /// Queries per minute that only TiFlash may answer, by table.
     pub fn query_rates(&self) -> impl Iterator<Item = (TableId, u64)> {
         self.query_rates.iter().map(|(table, rate)| (*table, *rate))
     }
 
-    /// Sets the rate of a table, whose regions are among `regions`, by ascending id. A table that
-    /// no region begins in yet is asked for its first row.
+    /// Sets the rate of reads or writes on each Region of a table; 0 stops them. `regions` are all
+    /// Regions of the cluster, by ascending ID.
     pub(crate) fn set(
         &mut self,
-        ask: RequestKind,
+        kind: RequestKind,
         table: TableId,
         per_minute: u64,
         regions: &[Arc<Region>],
         ctx: &mut Context,
     ) {
         if per_minute == 0 {
-            self.rates.remove(&(ask, table));
+            self.rates.remove(&(kind, table));
             return;
         }
-        self.rates.insert((ask, table), per_minute);
-        let interval = (MINUTE / per_minute).max(1);
-        let begins_in_it = |region: &&Arc<Region>| region.start.table() == Some(table);
-        let begun = regions.iter().filter(begins_in_it);
-        let mut asked: Vec<(RegionId, Key)> =
-            begun.map(|region| (region.id, region.start.clone())).collect();
-        if asked.is_empty() {
-            let row = Key::record_prefix(table);
-            let holds_it = |region: &&Arc<Region>| {
-                region.contains(&row) && !self.targets.contains_key(&region.id)
-            };
-            asked.extend(regions.iter().find(holds_it).map(|region| (region.id, row.clone())));
+        self.rates.insert((kind, table), per_minute);
+
+        let table_regions = regions.iter().filter(|region| region.start.table() == Some(table));
+        let mut targets: Vec<(RegionId, Key)> =
+            table_regions.map(|region| (region.id, region.start.clone())).collect();
+        // If no Region begins in the table yet, request its first row.
+        if targets.is_empty() {
+            let first_row = Key::record_prefix(table);
+            let holder = regions.iter().find(|region| {
+                region.contains(&first_row) && !self.targets.contains_key(&region.id)
+            });
+            if let Some(region) = holder {
+                targets.push((region.id, first_row));
+            }
         }
-        for (region, key) in &asked {
-            let target = ClientRegion::new(table, key.clone());
-            self.targets.insert(*region, target);
-            if self.armed.insert((ask, *region)) {
-                let phase = ctx.prng.between(0, interval - 1);
-                ctx.schedule(phase, Scheduled::Request(ask, *region));
+
+        for (region, key) in targets {
+            self.targets.insert(region, ClientRegion::new(table, key));
+            if self.armed.insert((kind, region)) {
+                // A random phase spreads the Regions' requests over the interval.
+                let phase = ctx.prng.between(0, interval_ms(per_minute) - 1);
+                ctx.schedule(phase, Scheduled::Request(kind, region));
             }
         }
     }
 
-    /// A region has been split off: it gets the same requests as the rest of its table. The region
-    /// it came from keeps the keys after it, so it is asked for those from now on.
+    /// Gives a Region that was split off the same requests as the rest of its table.
     pub(crate) fn add_region(&mut self, region: &Region, ctx: &mut Context) {
         let Some(table) = region.start.table() else { return };
+        // The parent Region keeps the keys after the new one, so its requests move there.
         for target in self.targets.values_mut().filter(|target| target.key == region.start) {
             target.key = region.end.clone();
         }
-        for ask in RequestKind::ALL {
-            let Some(rate) = self.rates.get(&(ask, table)) else { continue };
+        for kind in RequestKind::ALL {
+            let Some(rate) = self.rates.get(&(kind, table)) else { continue };
             let target = ClientRegion::new(table, region.start.clone());
             self.targets.insert(region.id, target);
-            if self.armed.insert((ask, region.id)) {
-                ctx.schedule((MINUTE / rate).max(1), Scheduled::Request(ask, region.id));
+            if self.armed.insert((kind, region.id)) {
+                ctx.schedule(interval_ms(*rate), Scheduled::Request(kind, region.id));
             }
         }
     }
 
-    /// A region is no more: the one that took it in is asked for itself.
+    /// Stops the requests for a Region that was merged into another.
     pub(crate) fn remove_region(&mut self, region: RegionId) {
         self.targets.remove(&region);
     }
 
-    /// A table is no more, and so is every request for it.
+    /// Stops all requests and queries for a dropped table.
     pub(crate) fn drop_table(&mut self, table: TableId) {
-        self.rates.retain(|(_, of), _| *of != table);
+        self.rates.retain(|(_, rate_table), _| *rate_table != table);
         self.query_rates.remove(&table);
         self.targets.retain(|_, target| target.table != table);
     }
 
-    /// Sets how often a table is queried.
+    /// Sets the rate of TiFlash queries on a table; 0 stops them.
     pub(crate) fn set_queries(&mut self, table: TableId, per_minute: u64, ctx: &mut Context) {
         if per_minute == 0 {
             self.query_rates.remove(&table);
@@ -152,105 +155,120 @@ impl Clients {
         }
         self.query_rates.insert(table, per_minute);
         if self.armed_queries.insert(table) {
-            let phase = ctx.prng.between(0, (MINUTE / per_minute).max(1) - 1);
+            let phase = ctx.prng.between(0, interval_ms(per_minute) - 1);
             ctx.schedule(phase, Scheduled::Query(table));
         }
     }
 
-    /// A query of a table is due. Returns whether it is still wanted.
+    /// Schedules a table's next query when one is due. Returns false instead if its queries have
+    /// been turned off.
     pub(crate) fn next_query(&mut self, table: TableId, ctx: &mut Context) -> bool {
         let Some(rate) = self.query_rates.get(&table) else {
             self.armed_queries.remove(&table);
             return false;
         };
-        ctx.schedule((MINUTE / rate).max(1), Scheduled::Query(table));
+        ctx.schedule(interval_ms(*rate), Scheduled::Query(table));
         true
     }
 
-    /// The next request for a region is due.
+    /// Attempts the request that is due for a Region, and schedules its retry or the next request.
     pub(crate) fn on_due(
         &mut self,
-        ask: RequestKind,
+        kind: RequestKind,
         region: RegionId,
         pd: &Pd,
         stores: &mut SortedMap<StoreId, Store>,
         ctx: &mut Context,
     ) {
-        let target = self.targets.get_mut(&region);
-        let rates = &self.rates;
-        let wanted = target.and_then(|target| {
-            let rate = rates.get(&(ask, target.table)).copied()?;
-            Some((target, rate))
-        });
-        let Some((target, rate)) = wanted else {
-            self.armed.remove(&(ask, region));
+        let Some(target) = self.targets.get_mut(&region) else {
+            self.armed.remove(&(kind, region));
             return;
         };
-        let wait = target.ask(ask, region, pd, stores, ctx);
-        if wait.is_none() {
-            target.began[ask as usize] = None;
+        let Some(&rate) = self.rates.get(&(kind, target.table)) else {
+            self.armed.remove(&(kind, region));
+            return;
+        };
+
+        let retry_ms = target.ask(kind, region, pd, stores, ctx);
+        if retry_ms.is_none() {
+            target.began[kind as usize] = None;
         }
-        ctx.schedule(wait.unwrap_or((MINUTE / rate).max(1)), Scheduled::Request(ask, region));
+        ctx.schedule(retry_ms.unwrap_or(interval_ms(rate)), Scheduled::Request(kind, region));
     }
 
-    /// What decides the future, as numbers; nothing where nobody asks.
+    /// Passes the rates, routes and backoffs to `fold`, for the run's fingerprint.
     pub(crate) fn digest(&self, fold: &mut impl FnMut(u64)) {
-        for ((ask, table), rate) in &self.rates {
-            [table.0, *rate << 1 | *ask as u64].into_iter().for_each(&mut *fold);
+        for ((kind, table), rate) in &self.rates {
+            [table.0, *rate << 1 | *kind as u64].into_iter().for_each(&mut *fold);
         }
         for (table, rate) in &self.query_rates {
             [u64::MAX, table.0, *rate].into_iter().for_each(&mut *fold);
         }
         for (region, target) in &self.targets {
-            let way =
+            let pack_route =
                 |route: &Route| route.region.0 << 20 ^ route.version << 8 ^ route.leader as u64;
-            [region.0, target.route.as_ref().map_or(0, way)].into_iter().for_each(&mut *fold);
+            [region.0, target.route.as_ref().map_or(0, pack_route)]
+                .into_iter()
+                .for_each(&mut *fold);
             target.backoffs.iter().for_each(|backoff| fold(backoff.digest()));
             let waits = target.timestamp_backoffs.iter().map(Backoff::digest);
-            waits.filter(|waits| 0 < *waits).for_each(&mut *fold);
+            waits.filter(|waits| *waits > 0).for_each(&mut *fold);
         }
     }
 }
 
+/// The time between two requests at a rate, at least a millisecond.
+fn interval_ms(per_minute: u64) -> u64 {
+    (MINUTE / per_minute).max(1)
+}
+
 impl ClientRegion {
     fn new(table: TableId, key: Key) -> ClientRegion {
-        let (backoffs, timestamp_backoffs) = Default::default();
-        ClientRegion { table, key, route: None, backoffs, timestamp_backoffs, began: [None; 2] }
+        ClientRegion {
+            table,
+            key,
+            route: None,
+            backoffs: Default::default(),
+            timestamp_backoffs: Default::default(),
+            began: [None; 2],
+        }
     }
 
-    /// Tries the request that is due. Returns after how many milliseconds to try it again; `None`
-    /// if it is taken, or given up.
+    /// Attempts the request that is due. Returns the milliseconds until its retry; `None` if a
+    /// leader has accepted it, or the client has given up.
     fn ask(
         &mut self,
-        ask: RequestKind,
+        kind: RequestKind,
         region: RegionId,
         pd: &Pd,
         stores: &mut SortedMap<StoreId, Store>,
         ctx: &mut Context,
     ) -> Option<u64> {
-        let began = *self.began[ask as usize].get_or_insert(ctx.now);
+        let began = *self.began[kind as usize].get_or_insert(ctx.now);
         if !pd.gives_timestamps() {
-            ctx.client_stats.count(region, ask, RequestOutcome::NoTimestamp);
-            return self.wait_for_timestamp(ask, ctx);
+            ctx.client_stats.count(region, kind, RequestOutcome::NoTimestamp);
+            return self.wait_for_timestamp(kind, ctx);
         }
-        self.timestamp_backoffs[ask as usize] = Backoff::default();
+        self.timestamp_backoffs[kind as usize] = Backoff::default();
+
         for _ in 0..ATTEMPTS {
             if self.route.is_none() {
                 self.route = locate(&self.key, pd);
             }
             let Some(route) = &mut self.route else {
-                ctx.client_stats.count(region, ask, RequestOutcome::RegionUnknown);
-                return self.wait(ask, Cause::PdRpc, SqlError::PdServerTimeout, ctx);
+                ctx.client_stats.count(region, kind, RequestOutcome::RegionUnknown);
+                return self.wait(kind, Cause::PdRpc, SqlError::PdServerTimeout, ctx);
             };
-            let Err(error) = route.send(ask, self.table, began, stores, ctx) else {
-                self.backoffs[ask as usize] = Backoff::default();
+            let Err(error) = route.send(kind, self.table, began, stores, ctx) else {
+                self.backoffs[kind as usize] = Backoff::default();
                 return None;
             };
-            ctx.client_stats.count(route.region, ask, error.outcome());
+            ctx.client_stats.count(route.region, kind, error.outcome());
             ctx.meters.count_region_error(error.outcome());
+
             // Each error says what is wrong with the cached route: another leader, another range,
             // or a store that does not answer. client-go: `region_request.go:onRegionError`.
-            let (keeps, cause) = match error {
+            let (keeps_route, cause) = match error {
                 RequestError::NotLeader(leader) => (route.follow(leader), None),
                 RequestError::EpochNotMatch | RequestError::RegionNotFound => {
                     (false, Some(Cause::RegionMiss))
@@ -263,77 +281,86 @@ impl ClientRegion {
                 RequestError::DiskFull => (true, Some(Cause::DiskFull)),
                 RequestError::Merging => (true, Some(Cause::RegionScheduling)),
             };
-            if !keeps {
+            if !keeps_route {
                 self.route = None;
             }
             if let Some(cause) = cause {
                 // A stalled store costs the client its whole timeout, a refused connection nothing.
-                let silent_ms = if error == RequestError::TimedOut { PATIENCE_MS } else { 0 };
-                return self.wait(ask, cause, error.in_sql(), ctx).map(|wait| silent_ms + wait);
+                let timeout_ms = if error == RequestError::TimedOut { PATIENCE_MS } else { 0 };
+                let delay = self.wait(kind, cause, error.in_sql(), ctx)?;
+                return Some(timeout_ms + delay);
             }
         }
-        self.wait(ask, Cause::RegionMiss, SqlError::RegionUnavailable, ctx)
+        self.wait(kind, Cause::RegionMiss, SqlError::RegionUnavailable, ctx)
     }
 
-    fn wait_for_timestamp(&mut self, ask: RequestKind, ctx: &mut Context) -> Option<u64> {
-        let wait = self.timestamp_backoffs[ask as usize].wait_for_timestamp();
-        if wait.is_none() {
-            self.timestamp_backoffs[ask as usize] = Backoff::default();
-            self.backoffs[ask as usize] = Backoff::default();
-            ctx.client_stats.count_error(ask, SqlError::PdServerTimeout);
+    /// The milliseconds until the next attempt to get a timestamp from PD. `None` if the backoff
+    /// budget is used up, and the statement fails.
+    fn wait_for_timestamp(&mut self, kind: RequestKind, ctx: &mut Context) -> Option<u64> {
+        let delay = self.timestamp_backoffs[kind as usize].wait_for_timestamp();
+        if delay.is_none() {
+            self.timestamp_backoffs[kind as usize] = Backoff::default();
+            self.backoffs[kind as usize] = Backoff::default();
+            ctx.client_stats.count_error(kind, SqlError::PdServerTimeout);
         }
-        self.meter(ask, Cause::PdRpc, wait, ctx);
-        wait
+        self.meter(kind, Cause::PdRpc, delay, ctx);
+        delay
     }
 
-    /// The time until the next try. If there is none, the statement fails with `error`.
+    /// The milliseconds until the next attempt. `None` if the backoff budget is used up, and the
+    /// statement fails with `error`.
     fn wait(
         &mut self,
-        ask: RequestKind,
+        kind: RequestKind,
         cause: Cause,
         error: SqlError,
         ctx: &mut Context,
     ) -> Option<u64> {
-        let backoff = &mut self.backoffs[ask as usize];
-        let wait = backoff.wait(ask, cause);
-        if wait.is_none() {
+        let backoff = &mut self.backoffs[kind as usize];
+        let delay = backoff.wait(kind, cause);
+        if delay.is_none() {
             *backoff = Backoff::default();
-            ctx.client_stats.give_up(ask, error);
+            ctx.client_stats.give_up(kind, error);
         }
-        self.meter(ask, cause, wait, ctx);
-        wait
+        self.meter(kind, cause, delay, ctx);
+        delay
     }
 
-    /// Records a wait for the monitor, or without one the duration of the failed statement.
-    fn meter(&self, ask: RequestKind, cause: Cause, wait: Option<u64>, ctx: &mut Context) {
-        if wait.is_some() {
+    /// Counts a backoff for the monitor. Without a `delay` the statement has failed, and its
+    /// duration is recorded instead.
+    fn meter(&self, kind: RequestKind, cause: Cause, delay: Option<u64>, ctx: &mut Context) {
+        if delay.is_some() {
             ctx.meters.count(Counter::Backoff(cause as usize));
-        } else if let Some(began) = self.began[ask as usize] {
+        } else if let Some(began) = self.began[kind as usize] {
             ctx.meters.time(Timing::Statement, ctx.now.since(began));
         }
     }
 }
 
-/// Asks PD for the region of a key and its leader.
+/// Asks PD for the Region that contains `key`, and builds a route to its leader. If PD knows no
+/// leader, the first voter is tried.
 fn locate(key: &Key, pd: &Pd) -> Option<Route> {
     if !pd.is_serving() {
         return None;
     }
     let unbounded = Key::default();
-    let mut found = pd.regions_in(key, &unbounded);
-    let info = found.next().filter(|info| info.region.contains(key))?;
+    let info = pd.regions_in(key, &unbounded).next().filter(|info| info.region.contains(key))?;
     let is_voter = |peer: &Peer| peer.role != PeerRole::Learner;
     let voters: Vec<Peer> = info.region.peers.iter().copied().filter(is_voter).collect();
-    let leads = |peer: &Peer| info.leader.is_some_and(|leader| leader.id == peer.id);
-    let leader = voters.iter().position(leads).unwrap_or(0);
-    let version = info.region.epoch.version;
-    (!voters.is_empty()).then_some(Route { region: info.region.id, version, voters, leader })
+    if voters.is_empty() {
+        return None;
+    }
+    let is_leader = |peer: &Peer| info.leader.is_some_and(|leader| leader.id == peer.id);
+    let leader = voters.iter().position(is_leader).unwrap_or(0);
+    Some(Route { region: info.region.id, version: info.region.epoch.version, voters, leader })
 }
 
 impl Route {
+    /// Sends a request to the store of the assumed leader. `began` is the time of its first
+    /// attempt.
     fn send(
         &self,
-        ask: RequestKind,
+        kind: RequestKind,
         table: TableId,
         began: Millis,
         stores: &mut SortedMap<StoreId, Store>,
@@ -345,24 +372,25 @@ impl Route {
         if ctx.machines.is_stalled(id) {
             return Err(RequestError::TimedOut);
         }
-        store.serve(ask, self.region, table, self.version, began, ctx)
+        store.serve(kind, self.region, table, self.version, began, ctx)
     }
 
-    /// Takes another peer for the leader; false if the cache does not know it.
+    /// Switches to the leader that a response has named. Returns false if the route lacks that
+    /// peer.
     fn follow(&mut self, leader: Peer) -> bool {
         let position = self.voters.iter().position(|peer| peer.id == leader.id);
         self.leader = position.unwrap_or(0);
         position.is_some()
     }
 
-    /// Tries the next peer; false if all were tried.
+    /// Switches to the next voter. Returns false after the last one.
     fn turn(&mut self) -> bool {
         self.leader = (self.leader + 1) % self.voters.len();
         self.leader != 0
     }
 }
 
-/// Each region as the newest of its peers on any disk has it, by ascending id.
+/// The copy of each Region with the newest epoch on any disk, by ascending ID.
 pub(crate) fn newest_regions(stores: &SortedMap<StoreId, Store>) -> Vec<Arc<Region>> {
     let mut newest: SortedMap<RegionId, Arc<Region>> = SortedMap::new();
     for region in stores.values().flat_map(Store::regions_here) {

@@ -10,9 +10,8 @@ use crate::tidb::Tidb;
 use crate::tikv::raftstore::{PeerFsm, ProgressState, Store};
 use crate::world::context::Context;
 
-/// Whether TiFlash can answer a query over a whole table now. A learner serves if its process
-/// answers, it has the region, and what is committed reaches it: TiFlash asks the leader for a read
-/// index and waits until it has applied that far, which an up-to-date replica has in milliseconds.
+/// Runs a query over a whole table. It succeeds if the table's replica is AVAILABLE, PD gives a
+/// timestamp, and a learner can serve each of its Regions.
 pub(crate) fn query(
     table: TableId,
     tidb: &Tidb,
@@ -27,7 +26,9 @@ pub(crate) fn query(
     if !pd.gives_timestamps() {
         return Err(SqlError::PdServerTimeout);
     }
-    let (start, end) = (Key::record_prefix(table), Key::table_prefix(TableId(table.0 + 1)));
+
+    let start = Key::record_prefix(table);
+    let end = Key::table_prefix(TableId(table.0 + 1));
     let mut regions = pd.regions_in(&start, &end).peekable();
     let is_known = regions.peek().is_some();
     if is_known && regions.all(|info| is_served(&info.region, stores, ctx)) {
@@ -37,6 +38,8 @@ pub(crate) fn query(
     }
 }
 
+/// Whether a learner of the Region can serve a read. That needs a regular leader, since TiFlash
+/// asks it for a read index.
 pub(crate) fn is_served(
     region: &Region,
     stores: &SortedMap<StoreId, Store>,
@@ -45,25 +48,30 @@ pub(crate) fn is_served(
     let leads = |peer: &&PeerFsm| peer.is_leader() && peer.force_leader().is_none();
     let peers = stores.values().filter_map(|store| store.peer(region.id));
     let Some(leader) = peers.filter(leads).max_by_key(|peer| peer.term()) else { return false };
-    let learners = region.peers.iter().filter(|peer| peer.role == PeerRole::Learner);
-    learners.into_iter().any(|learner| serves(*learner, leader, stores, ctx))
+    let mut learners = region.peers.iter().filter(|peer| peer.role == PeerRole::Learner);
+    learners.any(|learner| serves(*learner, leader, stores, ctx))
 }
 
+/// Whether a learner can serve a read. TiFlash waits until it has applied up to the leader's read
+/// index, so the learner must be that far already, or be receiving and applying the log.
 fn serves(
     learner: Peer,
     leader: &PeerFsm,
     stores: &SortedMap<StoreId, Store>,
     ctx: &Context,
 ) -> bool {
-    let (id, machines) = (learner.store, &ctx.machines);
+    let id = learner.store;
+    let machines = &ctx.machines;
     let store = stores.get(&id).filter(|store| store.is_running() && !machines.is_stalled(id));
     let peer = store.and_then(|store| store.peer(leader.region_id()));
     let Some(peer) = peer.filter(|peer| peer.id() == learner.id && peer.is_initialized()) else {
         return false;
     };
-    let is_fed = leader
+
+    let is_replicating = leader
         .progress()
         .iter()
         .any(|progress| progress.peer == learner.id && progress.state == ProgressState::Replicate);
-    leader.commit_index() <= peer.applied_index() || (is_fed && !machines.is_applier_held(id))
+    let is_up_to_date = peer.applied_index() >= leader.commit_index();
+    is_up_to_date || (is_replicating && !machines.is_applier_held(id))
 }

@@ -9,13 +9,12 @@ use crate::world::network::{Envelope, Envelopes};
 
 /// Sleep between two tries of a connection task. TiKV: `raft-client-max-backoff` (since 6.4).
 pub const BACKOFF_MS: u64 = 5 * SECOND;
-/// By how much the sleep grows before that. TiKV: `raft-client-backoff-step` (up to 6.3).
+/// Before 6.4 the sleep grows by this much at each try. TiKV: `raft-client-backoff-step`.
 pub const BACKOFF_STEP_MS: u64 = SECOND;
 /// The sleep grows this often. TiKV: `raft_client.rs:maybe_backoff`.
 const MAX_STEPS: u64 = 5;
 
-/// Names a connection task of a store: to whom, and which of several. TiKV: the key of
-/// `ConnectionPool::connections`.
+/// Identifies one of a store's connection tasks. TiKV: the key of `ConnectionPool::connections`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ConnectionId {
     /// The store it talks to.
@@ -31,7 +30,7 @@ impl ConnectionTimer {
 }
 
 impl ConnectionId {
-    /// How many connections a store on so many cores keeps to another. TiKV:
+    /// How many connections a store with `cores` CPU cores keeps to another. TiKV:
     /// `DEFAULT_GRPC_RAFT_CONN_NUM`, an eighth of the cores, from 1 to 4 (tikv#18806).
     pub(super) fn number(connections: Connections, cores: u64) -> u64 {
         match connections {
@@ -40,7 +39,7 @@ impl ConnectionId {
         }
     }
 
-    /// The connection of so many that a region's messages to `target` take: always the same one.
+    /// The connection, out of `connections`, that carries all of a region's messages to `target`.
     pub(super) fn of(region: RegionId, target: StoreId, connections: u64) -> ConnectionId {
         let conn = if connections == 1 { 0 } else { (sea_hash(region.0) % connections) as u8 };
         ConnectionId { target, conn }
@@ -54,9 +53,11 @@ fn sea_hash(number: u64) -> u64 {
         let x = x.wrapping_mul(0x6EED_0E9D_A4D9_4A4F);
         (x ^ ((x >> 32) >> (x >> 60))).wrapping_mul(0x6EED_0E9D_A4D9_4A4F)
     };
-    let filled = diffuse(0x16F1_1FE8_9B0D_677C ^ number) ^ 0xB480_A793_D8E6_C86C;
-    let empty = 0x6FE2_E5AA_F078_EBC9 ^ 0x14F9_94A4_C525_9381;
-    diffuse(filled ^ empty ^ 8)
+    // SeaHash has four lanes with fixed seeds. Eight bytes go into the first; the rest stay as is.
+    let first_lane = diffuse(0x16F1_1FE8_9B0D_677C ^ number);
+    let other_lanes = 0xB480_A793_D8E6_C86C ^ 0x6FE2_E5AA_F078_EBC9 ^ 0x14F9_94A4_C525_9381;
+    let length = 8;
+    diffuse(first_lane ^ other_lanes ^ length)
 }
 
 /// One connection task and its queue.
@@ -70,10 +71,11 @@ pub struct Connection {
     pub last_error: Option<GetStoreError>,
     pub(super) queue: Envelopes,
     last_wake: Option<Millis>,
-    /// Passes through the loop since one was long enough to need no sleep before the next.
+    /// Passes through the loop since the last one that took longer than its backoff.
     passes: u64,
+    /// Identifies the timer that the task waits for; earlier timers are ignored.
     pub(super) serial: u64,
-    /// What made the store talk to this one.
+    /// The cause of the message that started the task.
     pub(super) cause: Option<EventId>,
 }
 
@@ -95,7 +97,7 @@ pub enum Phase {
 }
 
 impl Connection {
-    /// A task that begins because of `first`.
+    /// A new task, with the message that starts it in its queue.
     pub(super) fn new(first: Box<Envelope>) -> Connection {
         Connection {
             phase: Phase::Resolving,
@@ -141,9 +143,9 @@ impl Connection {
         self.serial = serial;
     }
 
-    /// What decides its future, for the fingerprint.
+    /// The task's state, for the run's fingerprint.
     pub(super) fn digest(&self) -> [u64; 3] {
-        let wake = self.last_wake.map_or(u64::MAX, |at| at.0);
+        let wake = self.last_wake.map_or(u64::MAX, |time| time.0);
         [wake, self.passes << 32 ^ self.failures, self.queue.len() as u64]
     }
 }

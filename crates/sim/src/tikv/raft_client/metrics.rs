@@ -1,5 +1,5 @@
-//! What a store's process counts of its resolves and dropped messages, as Prometheus reads it.
-//! TiKV: `src/server/metrics.rs`. A restart begins at 0.
+//! A store's Prometheus counters of resolves and dropped messages. A restart resets them.
+//! TiKV: `src/server/metrics.rs`.
 
 use crate::base::sorted::SortedMap;
 
@@ -65,7 +65,7 @@ impl ClientMetrics {
         }
     }
 
-    /// Counts a resolve that gave no address, as the release does that answers `tombstone` so.
+    /// Counts a failed resolve. `tombstone` says which errors the release can tell apart.
     pub(super) fn count_failed(&mut self, error: GetStoreError, tombstone: TombstoneAnswer) {
         self.resolves.failed += 1;
         match (error, tombstone) {

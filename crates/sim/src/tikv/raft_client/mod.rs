@@ -1,10 +1,13 @@
 //! Each store's raft client: queues and connection tasks for every store it talks to, the address
 //! resolver, and the blacklist. TiKV: `src/server/raft_client.rs`.
 //!
-//! One task runs for each connection: back off, resolve, connect, stream until the stream breaks,
-//! from the start. A healthy stream never resolves again, so news about a store is noticed only
-//! after a disconnect. Messages are accepted before there is a connection; what is queued when a
-//! resolve or a connect fails is dropped and reported to the peers as unreachable.
+//! One task runs for each connection, in a loop: back off, resolve, connect, and stream until the
+//! stream breaks. A healthy stream never resolves again, so news about a store is noticed only
+//! after a disconnect. Messages are accepted before there is a connection; those still queued when
+//! a resolve or a connect fails are dropped and reported to the peers as unreachable.
+//!
+//! Start at `RaftClient::send`. A `ConnectionTimer` identifies a task and the step that it waits
+//! for, so that late timers and answers can be ignored.
 
 mod connection;
 mod metrics;
@@ -53,18 +56,18 @@ pub struct RaftClient {
     metrics: ClientMetrics,
 }
 
-/// What the client tells its store, which tells the peers.
+/// A failure that the client reports to its store, which tells the peers.
 #[derive(Debug)]
 pub(crate) enum ClientEvent {
     /// A message was dropped. Raft-rs: `report_unreachable`, and `report_snapshot` for a snapshot.
     Undelivered { region: RegionId, to: PeerId, snapshot: bool },
     /// No process answers there. TiKV: `StoreMsg::StoreUnreachable`.
     StoreUnreachable { target: StoreId, cause: EventId },
-    /// PD does not know the store, and this release wants to know why. In no TiKV.
+    /// PD does not know the store. Only the fix proposed for tikv#18440 reports this.
     StoreUnknown { target: StoreId, cause: EventId },
 }
 
-/// What others see of it.
+/// Read access.
 impl RaftClient {
     /// Every connection task, by ascending id of the store it talks to.
     pub fn connections(&self) -> impl Iterator<Item = (ConnectionId, &Connection)> {
@@ -82,8 +85,8 @@ impl RaftClient {
         self.blacklist.iter().copied()
     }
 
-    /// Whether what is sent to a store is refused (`DiscardReason::Paused`), since DR Auto-Sync
-    /// does not list it as available. Connections stand.
+    /// Whether messages to a store are refused (`DiscardReason::Paused`), since DR Auto-Sync does
+    /// not list it as available. The connections stay open.
     pub fn is_paused(&self, target: StoreId) -> bool {
         !self.allowlist.is_empty() && !self.allowlist.contains(&target)
     }
@@ -97,9 +100,11 @@ impl RaftClient {
         &self.metrics
     }
 
-    /// Folds what decides its future.
+    /// Feeds the client's state into the run's fingerprint.
     pub(crate) fn digest(&self, fold: &mut impl FnMut(u64)) {
-        self.blacklist().chain(self.allowlist.iter().copied()).for_each(|store| fold(store.0));
+        for store in self.blacklist().chain(self.allowlist.iter().copied()) {
+            fold(store.0);
+        }
         fold(self.worker.digest());
         for (id, connection) in &self.connections {
             fold(id.target.0 << 8 ^ u64::from(id.conn));
@@ -133,14 +138,15 @@ impl RaftClient {
         if self.is_paused(target) {
             return out.push(undelivered(&envelope));
         }
-        let connections = ctx.knobs.decide(|it| ConnectionId::number(it, ctx.cores));
+
+        let connections = ctx.knobs.decide(|behavior| ConnectionId::number(behavior, ctx.cores));
         let id = ConnectionId::of(envelope.region, target, connections);
         match self.connections.get_mut(&id) {
             Some(Connection { phase: Phase::Established { .. }, .. }) => {
                 transmit(self.store, envelope, ctx, out);
             }
             Some(connection)
-                if ctx.knobs.decide(|it: RaftQueue| connection.queued() < it.capacity()) =>
+                if ctx.knobs.decide(|queue: RaftQueue| connection.queued() < queue.capacity()) =>
             {
                 connection.queue.push(envelope);
             }
@@ -170,7 +176,7 @@ impl RaftClient {
         self.connections.get_mut(&id).expect("the task of a live connection")
     }
 
-    /// One pass of the task's loop begins: it sleeps unless the last pass took long, then resolves.
+    /// Begins a pass of the task's loop: sleeps unless the last pass took long, then resolves.
     /// TiKV: `raft_client.rs:start`.
     fn next_pass(&mut self, id: ConnectionId, ctx: &mut Context) {
         let connection = self.connection(id);
@@ -190,7 +196,7 @@ impl RaftClient {
         self.work(ctx);
     }
 
-    /// The resolver's worker takes up one question after the other until it has to ask PD.
+    /// Serves queued resolves from the cache, until one of them has to ask PD.
     fn work(&mut self, ctx: &mut Context) {
         while let Some(asker) = self.worker.next() {
             if !self.is_current(asker) {
@@ -206,13 +212,14 @@ impl RaftClient {
         }
     }
 
-    /// Asks PD in `ms` milliseconds; one that cannot be reached answers after some patience.
-    fn ask_pd(&self, asker: ConnectionTimer, ms: u64, ctx: &mut Context) {
-        let asked_at = ctx.now.after(ms);
+    /// Asks PD for an address after `delay_ms`. If PD is unreachable, the request times out.
+    fn ask_pd(&self, asker: ConnectionTimer, delay_ms: u64, ctx: &mut Context) {
+        let asked_at = ctx.now.after(delay_ms);
+        // Both directions have to be open.
         match ctx.network.latency_to_pd(self.store).zip(ctx.network.latency_from_pd(self.store)) {
-            Some((there, _)) => {
+            Some((latency, _)) => {
                 let question = Scheduled::GetStore { timer: asker, asked_at };
-                ctx.queue.push(asked_at.after(there), question);
+                ctx.queue.push(asked_at.after(latency), question);
             }
             None => {
                 let answer = Box::new(Err(GetStoreError::Unreachable));
@@ -234,6 +241,7 @@ impl RaftClient {
         if !self.worker.is_asking(asker) {
             return;
         }
+
         let error = answer.as_ref().err().copied();
         // Up to 6.1.6 PD answered for an unknown store with a gRPC error, which TiKV's PD client
         // takes for a lost PD leader: it asks ten times. All other lookups of this store wait
@@ -245,6 +253,7 @@ impl RaftClient {
             ctx.emit(EventKind::PdRequestFailed { store, target, error, attempt }, record);
             return self.ask_pd(asker, REQUEST_INTERVAL_MS, ctx);
         }
+
         if self.is_current(asker) {
             match answer {
                 Ok(address) => {
@@ -265,8 +274,8 @@ impl RaftClient {
         self.connect(id, address, ctx);
     }
 
-    /// Drops what waits and reports it, so that leaders here only probe their members there, and
-    /// lets the task start over. TiKV: `raft_client.rs:start`.
+    /// Drops the queued messages and reports them, so that leaders here only probe their members on
+    /// the target. The task then retries, or blacklists the target. TiKV: `raft_client.rs:start`.
     fn on_resolve_failed(
         &mut self,
         id: ConnectionId,
@@ -280,14 +289,18 @@ impl RaftClient {
         let connection = self.connection(id);
         connection.failures += 1;
         connection.last_error = Some(error);
-        let (attempt, because) = (connection.failures.min(2), connection.cause);
+        // Capped, so that all failures after the first are equal events.
+        let attempt = connection.failures.min(2);
+        let task_cause = connection.cause;
+
         let record = ctx.events.latest(Subject::Record(target));
-        let causes: Vec<EventId> = record.into_iter().chain(because).collect();
+        let causes: Vec<EventId> = record.into_iter().chain(task_cause).collect();
         self.drop_queue(id, FailureType::Resolve, out);
         ctx.trace.number(store.0 << 32 ^ target.0 << 8 ^ verdict as u64);
         let conn = id.conn;
         let kind = EventKind::ResolveFailed { store, target, conn, error, verdict, attempt };
         let cause = ctx.emit(kind, causes);
+
         // The task ends, and none is started again before a restart. This is right for a tombstone,
         // but not for a store that has yet to register (tikv#19980).
         if verdict == ResolveVerdict::Blacklisted {
@@ -307,14 +320,15 @@ impl RaftClient {
     fn drop_queue(&mut self, id: ConnectionId, why: FailureType, out: &mut Vec<ClientEvent>) {
         let dropped = std::mem::take(&mut self.connection(id).queue);
         let snapshots =
-            dropped.iter().filter(|e| matches!(e.body, Body::Snapshot(..))).count() as u64;
+            dropped.iter().filter(|envelope| matches!(envelope.body, Body::Snapshot(..))).count()
+                as u64;
         self.metrics.count(why, id.target, dropped.len() as u64);
         self.metrics.count(FailureType::Snapshot, id.target, snapshots);
         out.extend(dropped.iter().map(|envelope| undelivered(envelope)));
     }
 
-    /// What this release makes of PD's answer. TiKV: `resolve.rs:get_address`, and the pull
-    /// requests that the knobs' variants name.
+    /// How this release reacts to a failed resolve. TiKV: `resolve.rs:get_address`, and the pull
+    /// requests that the behaviors' variants name.
     fn verdict(&mut self, target: StoreId, error: GetStoreError, ctx: &Context) -> ResolveVerdict {
         match error {
             GetStoreError::Tombstone => ctx.knobs.decide(|answer| match answer {
@@ -332,7 +346,7 @@ impl RaftClient {
         }
     }
 
-    /// A warning a minute and store, whichever connection failed.
+    /// Retries with a warning at most once a minute for each store, whichever connection failed.
     fn warn(&mut self, target: StoreId, now: Millis) -> ResolveVerdict {
         match self.warned.get(&target) {
             Some(warned) if now.since(*warned) < WARN_INTERVAL => ResolveVerdict::RetryQuiet,
@@ -350,7 +364,7 @@ impl RaftClient {
         }
     }
 
-    /// No region here has a member on `target` any more: its tasks end.
+    /// Ends the connection tasks to `target`, on which no region here has a member any more.
     pub(crate) fn forget(&mut self, target: StoreId, out: &mut Vec<ClientEvent>) {
         let ids: Vec<ConnectionId> =
             self.connections.keys().copied().filter(|id| id.target == target).collect();
@@ -361,6 +375,7 @@ impl RaftClient {
         self.warned.remove(&target);
     }
 
+    /// Starts connecting to a resolved address, and checks the result after one round trip.
     fn connect(&mut self, id: ConnectionId, address: String, ctx: &mut Context) {
         let connection = self.connection(id);
         connection.failures = 0;
@@ -373,8 +388,8 @@ impl RaftClient {
         self.arm(id, round_trip, ctx);
     }
 
-    /// A backoff has ended, or a connect is to be looked at: TiKV sends nothing before the channel
-    /// is connected. TiKV: `raft_client.rs:start`.
+    /// Handles a task's timer: a backoff has ended, or a pending connect is polled. TiKV sends
+    /// nothing before the channel is connected. TiKV: `raft_client.rs:start`.
     pub(crate) fn on_due(
         &mut self,
         timer: ConnectionTimer,
@@ -390,7 +405,7 @@ impl RaftClient {
             Phase::Connecting { address, .. } if ctx.answers(self.store, &address) => {
                 self.on_connected(id, address, ctx, out);
             }
-            Phase::Connecting { address, until } if until <= ctx.now => {
+            Phase::Connecting { address, until } if ctx.now >= until => {
                 self.on_timed_out(id, address, ctx, out);
             }
             Phase::Connecting { until, .. } => {
@@ -401,6 +416,7 @@ impl RaftClient {
         }
     }
 
+    /// Marks the connection as established, and sends the messages that were queued for it.
     fn on_connected(
         &mut self,
         id: ConnectionId,
@@ -419,6 +435,7 @@ impl RaftClient {
         ctx.emit(EventKind::Connected { store, target, address }, cause);
     }
 
+    /// A connect has timed out: drops the queue, reports the store as unreachable, and retries.
     fn on_timed_out(
         &mut self,
         id: ConnectionId,
@@ -461,15 +478,21 @@ impl RaftClient {
         self.metrics.count(FailureType::Snapshot, target, 1);
     }
 
-    /// Names the established connections to `target`, so that their end can be put on the queue.
+    /// The timers of the established connections to `target`, for scheduling their loss.
     pub(crate) fn established(&self, target: StoreId) -> Vec<ConnectionTimer> {
         let is_up = |connection: &Connection| matches!(connection.phase, Phase::Established { .. });
-        let up = self.connections.iter().filter(|(id, c)| id.target == target && is_up(c));
-        up.map(|(id, connection)| self.timer(*id, connection.serial)).collect()
+        self.connections
+            .iter()
+            .filter(|(id, connection)| id.target == target && is_up(connection))
+            .map(|(id, connection)| self.timer(*id, connection.serial))
+            .collect()
     }
 
+    /// Whether the task still exists, and still waits for this timer.
     fn is_current(&self, timer: ConnectionTimer) -> bool {
-        self.connections.get(&timer.id()).is_some_and(|c| c.serial == timer.serial)
+        self.connections
+            .get(&timer.id())
+            .is_some_and(|connection| connection.serial == timer.serial)
     }
 
     fn timer(&self, id: ConnectionId, serial: u64) -> ConnectionTimer {
@@ -488,8 +511,8 @@ fn undelivered(envelope: &Envelope) -> ClientEvent {
     ClientEvent::Undelivered { region: envelope.region, to: envelope.to.id, snapshot }
 }
 
-/// Hands a message to the network. A snapshot goes beside the stream and takes its time; all
-/// else keeps its order. TiKV: `raft_client.rs:{fill_msg, send_snapshot_sock}`.
+/// Hands a message to the network. A snapshot travels outside the stream, for a time that depends
+/// on its size; all else keeps its order. TiKV: `raft_client.rs:{fill_msg, send_snapshot_sock}`.
 fn transmit(
     store: StoreId,
     mut envelope: Box<Envelope>,
@@ -504,18 +527,21 @@ fn transmit(
     if delivery.is_dropped {
         return out.push(undelivered(&envelope));
     }
+
     let incarnation = ctx.network.incarnation(store);
     if ctx.network.is_delayed(store, target) {
         envelope.sender_incarnation = Some(incarnation);
     }
-    let at = match &envelope.body {
+
+    let arrival = match &envelope.body {
         Body::Snapshot(_, _, size_mib) => {
             let latency = ctx.network.latency(store, target);
-            let at = ctx.now.after(latency + size_mib * SNAPSHOT_MS_PER_MIB);
+            let arrival = ctx.now.after(latency + size_mib * SNAPSHOT_MS_PER_MIB);
             let incarnation = Incarnation { store, incarnation };
             let (region, to) = (envelope.region, envelope.to);
-            ctx.queue.push(at.after(latency), Scheduled::SnapshotSent { incarnation, region, to });
-            at
+            ctx.queue
+                .push(arrival.after(latency), Scheduled::SnapshotSent { incarnation, region, to });
+            arrival
         }
         Body::Raft(_)
         | Body::HibernateRequest
@@ -525,10 +551,11 @@ fn transmit(
         | Body::CheckStalePeer
         | Body::Gc => ctx.network.arrival(store, target, ctx.now),
     };
-    let at = at.after(delivery.falls_behind);
-    ctx.traffic.note_raft(ctx.now, at, &envelope);
+
+    let arrival = arrival.after(delivery.falls_behind);
+    ctx.traffic.note_raft(ctx.now, arrival, &envelope);
     if delivery.is_doubled {
-        ctx.queue.push(at, Scheduled::Raft(envelope.clone()));
+        ctx.queue.push(arrival, Scheduled::Raft(envelope.clone()));
     }
-    ctx.queue.push(at, Scheduled::Raft(envelope));
+    ctx.queue.push(arrival, Scheduled::Raft(envelope));
 }

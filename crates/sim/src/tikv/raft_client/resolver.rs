@@ -1,8 +1,8 @@
-//! What one store believes about the addresses of the others. TiKV: `src/server/resolve.rs`.
+//! A store's cache of the other stores' addresses, and its requests to PD for them.
+//! TiKV: `src/server/resolve.rs`.
 //!
-//! An entry is a belief, not a fact: it may name an address that the store has since left, or a
-//! store that has since become a Tombstone. That window, of up to [`REFRESH_MS`], is one of the
-//! three causes of tikv#18440.
+//! An entry may be out of date: the store may have moved, or become a Tombstone. That window, of up
+//! to [`REFRESH_MS`], is one of the three causes of tikv#18440.
 
 use crate::base::sorted::SortedMap;
 use std::collections::VecDeque;
@@ -24,16 +24,16 @@ pub struct ResolverCache {
     entries: SortedMap<StoreId, Entry>,
 }
 
-/// The resolver's one worker: it answers one question after the other, and while PD has not
-/// answered, every other connection of the process waits. TiKV: the background worker
-/// `addr-resolver`, and `pd_client/src/util.rs:sync_request`.
+/// The resolver's only worker: it handles one request at a time, and while PD has not answered,
+/// every other connection of the process waits. TiKV: the background worker `addr-resolver`, and
+/// `pd_client/src/util.rs:sync_request`.
 #[derive(Debug, Default)]
 pub(super) struct Worker {
     waiting: VecDeque<ConnectionTimer>,
     asking: Option<Question>,
 }
 
-/// A question that PD has not answered yet.
+/// A request that PD has not answered yet.
 #[derive(Clone, Copy, Debug)]
 struct Question {
     asker: ConnectionTimer,
@@ -50,7 +50,7 @@ pub(super) const REQUEST_INTERVAL_MS: u64 = SECOND;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Entry {
     pub address: String,
-    /// When it answered. TiKV: `last_update`.
+    /// When PD answered. TiKV: `last_update`.
     pub resolved_at: Millis,
 }
 
@@ -94,23 +94,23 @@ impl Worker {
         self.waiting.push_back(asker);
     }
 
-    /// Who is next, unless PD is still being asked.
+    /// The next connection task to serve; `None` while a request to PD is pending.
     pub(super) fn next(&mut self) -> Option<ConnectionTimer> {
         if self.asking.is_some() { None } else { self.waiting.pop_front() }
     }
 
-    /// PD is being asked for `asker`.
+    /// Marks a request to PD as pending for `asker`.
     pub(super) fn ask(&mut self, asker: ConnectionTimer) {
         self.asking = Some(Question { asker, tries: 1 });
     }
 
-    /// Whether `asker` is whom PD is being asked for.
+    /// Whether the pending request to PD is `asker`'s.
     pub(super) fn is_asking(&self, asker: ConnectionTimer) -> bool {
         self.asking.is_some_and(|question| question.asker == asker)
     }
 
-    /// PD's answer, or its failure, has arrived. Returns which try it was if PD is asked once more,
-    /// as what fails in gRPC is; otherwise the question is settled.
+    /// Ends one try of the pending request. A gRPC error is retried: then this returns the number
+    /// of the try that failed. `None` means that the request is finished.
     pub(super) fn again(
         &mut self,
         error: Option<GetStoreError>,
@@ -118,7 +118,7 @@ impl Worker {
     ) -> Option<u64> {
         let fails_in_grpc = match error {
             Some(GetStoreError::NotFound) => knobs.is(UnknownStoreReply::GrpcError),
-            // One that is unreachable has been tried for `PD_PATIENCE_MS` already.
+            // An unreachable PD has already been tried for the whole timeout.
             Some(GetStoreError::Unreachable | GetStoreError::Tombstone) | None => false,
         };
         let question = self.asking.as_mut()?;
@@ -130,7 +130,7 @@ impl Worker {
         Some(question.tries - 1)
     }
 
-    /// What decides its future, for the fingerprint.
+    /// The worker's state, for the run's fingerprint.
     pub(super) fn digest(&self) -> u64 {
         self.asking.map_or(0, |question| question.tries) << 32 ^ self.waiting.len() as u64
     }

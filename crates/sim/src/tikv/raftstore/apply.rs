@@ -1,4 +1,7 @@
 //! Applying a region's log, and proposing changes of membership. TiKV: `fsm/apply.rs`.
+//!
+//! Two injected faults delay applying: a slow disk, and a held applier, which pauses a store's
+//! apply thread. Committed entries wait in `unapplied` meanwhile.
 
 use std::sync::Arc;
 
@@ -18,24 +21,25 @@ use crate::world::event_queue::Scheduled;
 use crate::world::meters::Timing;
 
 impl PeerFsm {
-    /// Applies committed entries in order: at once, unless the disk is slow or the applier stands.
+    /// Applies committed entries in order: at once, unless the disk is slow or the applier is held.
     pub(super) fn apply(&mut self, entries: Vec<Entry>, ctx: &mut Context, out: &mut Outbox) {
-        let takes = ctx.machines.disk_ms(self.store());
-        let waits = 0 < takes || ctx.machines.is_applier_held(self.store());
-        let due = ctx.now.after(takes);
-        let is_news = !entries.is_empty();
-        if is_news && 0 < takes {
-            ctx.meters.time(Timing::Apply(self.store()), takes);
+        let disk_ms = ctx.machines.disk_ms(self.store());
+        let is_delayed = disk_ms > 0 || ctx.machines.is_applier_held(self.store());
+        let has_entries = !entries.is_empty();
+        if has_entries && disk_ms > 0 {
+            ctx.meters.time(Timing::Apply(self.store()), disk_ms);
         }
+
+        let due = ctx.now.after(disk_ms);
         self.unapplied.extend(entries.into_iter().map(|entry| (due, entry)));
-        if !waits {
+        if !is_delayed {
             self.apply_due(ctx, out);
-        } else if is_news {
-            ctx.schedule(takes, Scheduled::ApplyDue(self.timer()));
+        } else if has_entries {
+            ctx.schedule(disk_ms, Scheduled::ApplyDue(self.timer()));
         }
     }
 
-    /// Applies what has waited long enough, unless the applier stands.
+    /// Applies the delayed entries that are due, unless the applier is held.
     pub(crate) fn apply_what_waits(&mut self, ctx: &mut Context, out: &mut Outbox) {
         if ctx.machines.is_applier_held(self.store()) {
             return;
@@ -45,25 +49,27 @@ impl PeerFsm {
         self.handle_ready(ctx, out);
     }
 
-    /// Applies what is due, up to an entry that has to wait for a merge's source. TiKV:
+    /// Applies the entries that are due, up to a CommitMerge that has to wait for its source. TiKV:
     /// `fsm/apply.rs:handle_raft_committed_entries`.
     fn apply_due(&mut self, ctx: &mut Context, out: &mut Outbox) {
-        // A snapshot that waited comes first, also where a merge's target has the log go on.
+        // A delayed snapshot is installed before any entry, also when a merge resumes the applying.
         if self.applied_before_snapshot.take().is_some() {
             self.on_snapshot_installed(self.node.store().applied, ctx);
         }
+
         let now = ctx.now;
         while !self.apply_panicked
             && self.merging.waits_for.is_none()
             && let Some((_, entry)) = self.unapplied.pop_front_if(|(due, _)| *due <= now)
         {
-            // A snapshot that came in between has brought these along.
+            // A snapshot installed in the meantime already covers this entry.
             if entry.index <= self.applied_index() {
                 continue;
             }
             if !self.is_applicable(&entry, out) {
                 return self.unapplied.push_front((now, entry));
             }
+
             ctx.checker.on_applied(self.region_id(), entry.index, entry.term);
             self.node.mut_store().applied = entry.index;
             self.node.advance_apply_to(entry.index);
@@ -101,8 +107,8 @@ impl PeerFsm {
         }
     }
 
-    /// Applies a change of members. Both raft-rs, which counts the quorum, and the region, which
-    /// others compare by epoch, take it over at this entry. TiKV: `fsm/apply.rs:{exec_change_peer,
+    /// Applies a change of members both to raft-rs, which counts the quorum, and to the region,
+    /// whose epoch other nodes compare. TiKV: `fsm/apply.rs:{exec_change_peer,
     /// exec_change_peer_v2}`, `fsm/peer.rs:on_ready_change_peer`.
     fn apply_conf_change(&mut self, entry: &Entry, ctx: &mut Context, out: &mut Outbox) {
         let mut conf_change = ConfChangeV2::default();
@@ -113,6 +119,7 @@ impl PeerFsm {
         if conf_ver != self.region().epoch.conf_ver {
             return;
         }
+
         let before = self.region().clone();
         // The leader checked the change against its own members. `remove-fail-stores` may have left
         // others here, and TiKV panics: in `apply_leave_joint` before the entry counts as applied,
@@ -121,6 +128,7 @@ impl PeerFsm {
             self.node.mut_store().applied = entry.index - 1;
             return self.panic_in_apply("can't leave a non-joint config", ctx);
         }
+
         let region = Arc::new(changed(&before, &changes));
         ctx.checker.on_conf_change(self.store(), &before, &region, &changes);
         self.node.mut_store().region = region.clone();
@@ -128,6 +136,7 @@ impl PeerFsm {
             return self.panic_in_apply("internal error: entered unreachable code", ctx);
         }
         ctx.checker.on_epoch(region.id, self.store(), self.id(), region.epoch);
+
         // A removed peer that applies its own removal destroys itself. One that the entry does not
         // reach finds out by its stale check.
         if region.peer(self.id()).is_none() {
@@ -135,6 +144,7 @@ impl PeerFsm {
             out.destroyed.push((region.id, DestroyReason::Removed, cause));
             return;
         }
+
         self.assign_commit_groups(ctx);
         // Only the leader reports a change, and at once: PD's operator waits for it to send the
         // next step.
@@ -146,7 +156,7 @@ impl PeerFsm {
         }
     }
 
-    /// Ends the store's process. No later entry is applied until it has stopped.
+    /// Crashes the store's process, and keeps later entries from being applied before it stops.
     fn panic_in_apply(&mut self, message: &str, ctx: &mut Context) {
         self.apply_panicked = true;
         self.end_process(message.to_owned(), ctx);
@@ -162,8 +172,8 @@ impl PeerFsm {
         cause: Option<EventId>,
         ctx: &mut Context,
     ) -> bool {
-        // A joint configuration may demote its leader.
-        let touches_me = |change: &PeerChange| {
+        // A leader may not remove itself, and may demote itself only through a joint configuration.
+        let deposes_leader = |change: &PeerChange| {
             change.peer().id == self.id()
                 && match change {
                     PeerChange::AddVoter(_) => false,
@@ -176,11 +186,12 @@ impl PeerFsm {
             || self.awaits_new_epoch()
             || self.merge_state().is_some()
             || !is_proposable(self.region(), changes)
-            || changes.iter().any(touches_me)
+            || changes.iter().any(deposes_leader)
             || (self.force_leader.is_none() && !self.keeps_quorum(changes));
         if refused {
             return false;
         }
+
         let context = encode_changes(self.region().epoch.conf_ver, changes);
         let conf_change = conf_change(changes);
         if !self.raft_accepts(&conf_change) {
@@ -194,7 +205,7 @@ impl PeerFsm {
         proposed.is_ok()
     }
 
-    /// Whether raft-rs would make this change of what it is now: not one that leaves no voter.
+    /// Whether raft-rs can apply the change to its configuration. It refuses to remove all voters.
     fn raft_accepts(&self, conf_change: &ConfChangeV2) -> bool {
         let mut changer = Changer::new(self.node.raft.prs());
         let changes = conf_change.get_changes();
@@ -205,25 +216,27 @@ impl PeerFsm {
         }
     }
 
-    /// Whether the voters after `changes` could commit what is already committed here.
+    /// Whether a majority of the voters after `changes` can follow the log without a snapshot.
     fn keeps_quorum(&self, changes: &[PeerChange]) -> bool {
         let members = &self.region().peers;
         if members.iter().filter(|peer| peer.role != PeerRole::Learner).count() == 1 {
             // It is always safe to change a region of one voter.
             return true;
         }
+
         let after: Region = changed(self.region(), changes);
         let mut matched: Vec<u64> = after
             .peers
             .iter()
             .filter(|peer| matches!(peer.role, PeerRole::Voter | PeerRole::IncomingVoter))
-            .map(|peer| self.node.raft.prs().get(peer.id.0).map_or(0, |p| p.matched))
+            .map(|peer| self.node.raft.prs().get(peer.id.0).map_or(0, |progress| progress.matched))
             .collect();
         matched.sort();
-        let Some(middle) = matched.len().checked_sub(matched.len() / 2 + 1) else {
+        let majority = matched.len() / 2 + 1;
+        let Some(slowest_of_majority) = matched.len().checked_sub(majority) else {
             return false;
         };
-        self.node.store().truncated_index <= matched[middle]
+        matched[slowest_of_majority] >= self.node.store().truncated_index
     }
 
     /// Carries out a step of a PD operator, which arrives with the response to a region heartbeat.
@@ -234,6 +247,7 @@ impl PeerFsm {
         if !self.is_leader() || schedule.epoch != self.region().epoch {
             return;
         }
+
         let cause = Some(schedule.cause);
         match &schedule.step {
             ScheduleStep::ChangePeer(change) => {

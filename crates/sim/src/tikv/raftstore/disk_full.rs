@@ -19,7 +19,7 @@ use crate::world::disks::Disks;
 pub(super) const MAX_INFLIGHT: usize = 256;
 
 impl Store {
-    /// The size of all its replicas.
+    /// The total size of the store's replicas, from the cache if that is valid.
     pub(crate) fn used_mib(&self) -> u64 {
         self.measured_mib.unwrap_or_else(|| {
             let running = self.peers().filter(|peer| peer.is_initialized()).map(PeerFsm::size_mib);
@@ -32,7 +32,8 @@ impl Store {
         let store = self.id();
         let space = ctx.disks.space(store, self.used_mib());
         self.measured_mib = Some(space.used_mib);
-        let (from, to) = (ctx.disks.usage(store), space.usage());
+        let from = ctx.disks.usage(store);
+        let to = space.usage();
         if from != to && self.meta.engine == Engine::TiKv {
             ctx.disks.set_usage(store, to);
             ctx.emit(EventKind::DiskUsageChanged { store, from, space }, cause);
@@ -49,8 +50,8 @@ impl PeerFsm {
         stores.filter(|store| disks.usage(*store) != DiskUsage::Normal).collect()
     }
 
-    /// Whether a leader may propose a write. If only its own disk is in the way, it hands the
-    /// Region to a voter with space, where the client's next try can succeed.
+    /// Whether a leader may propose a write. If only its own disk is full, it transfers the
+    /// leadership to a voter with space, where the client's retry can succeed.
     pub(super) fn admit_write(&mut self, ctx: &mut Context, out: &mut Outbox) -> bool {
         self.throttle_full_followers(&ctx.disks);
         if !ctx.disks.is_any_full() {
@@ -63,6 +64,7 @@ impl PeerFsm {
         if has_space(self.store()) {
             return true;
         }
+
         let successor = self.region().peers.iter().copied().find(|peer| {
             peer.role != PeerRole::Learner && has_space(peer.store) && !self.down.contains(&peer.id)
         });
@@ -92,14 +94,19 @@ impl PeerFsm {
         }
     }
 
+    /// Limits the unanswered appends to a full follower: to one if the quorum needs it, else none.
     fn set_inflight_limits(&mut self, disks: &Disks) {
-        let (region, full) = (self.region().clone(), self.full_followers(disks));
+        let region = self.region().clone();
+        let full = self.full_followers(disks);
         self.throttles = !full.is_empty();
         let needed = self.needed_for_quorum(&full, disks);
         for peer in &region.peers {
-            let limit = match full.contains(&peer.store) {
-                true => usize::from(needed.contains(&peer.store)),
-                false => MAX_INFLIGHT,
+            let limit = if !full.contains(&peer.store) {
+                MAX_INFLIGHT
+            } else if needed.contains(&peer.store) {
+                1
+            } else {
+                0
             };
             self.node.raft.adjust_max_inflight_msgs(peer.id.0, limit);
         }
@@ -112,14 +119,17 @@ impl PeerFsm {
         if has_quorum_without(region, full) {
             return Vec::new();
         }
+
         let is_down = |peer: &&Peer| self.down.contains(&peer.id);
         let down = region.peers.iter().filter(is_down).map(|peer| peer.store);
         let mut left_out: Vec<StoreId> = down.chain(full.iter().copied()).collect();
         let mut needed = Vec::new();
+        // Take full followers back until there is a quorum: the least full first, then the one
+        // with the longest log.
         while !has_quorum_without(region, &left_out) {
-            let others =
+            let candidates =
                 region.peers.iter().filter(|peer| !is_down(peer) && left_out.contains(&peer.store));
-            let best = others.min_by_key(|peer| {
+            let best = candidates.min_by_key(|peer| {
                 let next = self.node.raft.prs().get(peer.id.0).map(|progress| progress.next_idx);
                 (disks.usage(peer.store), Reverse(next))
             });

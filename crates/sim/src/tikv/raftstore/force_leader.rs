@@ -11,7 +11,7 @@ use raft::eraftpb::{Message, MessageType};
 use super::membership::has_quorum_without;
 use super::peer::{ELECTION_TICKS, Outbox, PeerFsm};
 use crate::base::ids::{EventId, MINUTE, Millis, PeerId, StoreId};
-use crate::base::region::PeerRole;
+use crate::base::region::{Peer, PeerRole};
 use crate::base::release::ForcedCommit;
 use crate::base::sorted::Order;
 use crate::proto::event::{EventKind, ForceLeaderRefusal, Subject, VoteFault};
@@ -20,7 +20,7 @@ use crate::world::context::Context;
 /// How long a force leader stays if nobody ends it. TiKV: `UNSAFE_RECOVERY_STATE_TIMEOUT`.
 pub(super) const EXPIRY: u64 = MINUTE;
 
-/// A peer's way to, or state of, force leader. TiKV: `ForceLeaderState`.
+/// The state of a peer that is, or is becoming, force leader. TiKV: `ForceLeaderState`.
 #[derive(Clone, Debug)]
 pub(super) struct ForceLeader {
     phase: Phase,
@@ -30,7 +30,7 @@ pub(super) struct ForceLeader {
     cause: Option<EventId>,
 }
 
-/// How far a peer is on its way to force leader, for readers.
+/// How far a peer is on its way to force leader: the public form of `Phase`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ForceLeaderPhase {
     /// Waiting until an old leader's lease is over.
@@ -63,13 +63,13 @@ impl PeerFsm {
         self.force_leader() == Some(ForceLeaderPhase::ForceLeader)
     }
 
-    /// Whether it is still deciding: the plan waits for it.
+    /// Whether the peer is still waiting or collecting votes. The plan waits for such a peer.
     pub(super) fn is_entering_force_leader(&self) -> bool {
         self.force_leader.is_some() && !self.is_force_leader()
     }
 
-    /// PD's order. A refusal is only logged: the store reports that it has no force leader here,
-    /// and PD asks again. TiKV: `fsm/peer.rs:on_enter_pre_force_leader`.
+    /// Starts becoming force leader, by PD's order. A refusal is only logged: the store reports no
+    /// force leader here, and PD asks again. TiKV: `fsm/peer.rs:on_enter_pre_force_leader`.
     pub(super) fn enter_force_leader(
         &mut self,
         failed: &[StoreId],
@@ -87,10 +87,11 @@ impl PeerFsm {
         if !self.is_initialized() {
             return self.refuse_force_leader(ForceLeaderRefusal::NotInitialized, cause, ctx);
         }
+
         let raft = &self.node.raft;
         // An old leader may still hold its lease and serve reads from it. Two leaders would then
         // answer differently, so the peer first waits until any lease is over.
-        let wait = if self.is_leader() {
+        let wait_ticks = if self.is_leader() {
             // An awake leader hears from a quorum, or soon steps down by check-quorum. PD asks
             // again.
             if self.hibernation.is_ordered() {
@@ -107,16 +108,18 @@ impl PeerFsm {
         } else {
             None
         };
+
         let failed = failed.to_vec();
-        match wait {
+        match wait_ticks {
             Some(ticks) => {
-                let (phase, since) = (Phase::WaitTicks(ticks), ctx.now);
-                self.force_leader = Some(ForceLeader { phase, failed, since, cause });
+                let phase = Phase::WaitTicks(ticks);
+                self.force_leader = Some(ForceLeader { phase, failed, since: ctx.now, cause });
                 // The wait counts from now, without the ticks that the peer has slept through.
                 self.hibernation.take_missing_ticks();
-                match self.is_leader() {
-                    true => self.wake(ctx),
-                    false => self.wake_to_chaos(ctx),
+                if self.is_leader() {
+                    self.wake(ctx);
+                } else {
+                    self.wake_to_chaos(ctx);
                 }
             }
             None => self.enter_pre_force_leader(failed, cause, ctx, out),
@@ -137,6 +140,7 @@ impl PeerFsm {
         if has_quorum_without(self.region(), &failed) {
             return self.refuse_force_leader(ForceLeaderRefusal::HasQuorum, cause, ctx);
         }
+
         // A pre-vote promises nothing. These votes are written down, so that two peers of the
         // region cannot become force leader in the same term.
         self.node.raft.pre_vote = false;
@@ -145,18 +149,19 @@ impl PeerFsm {
             self.node.raft.pre_vote = true;
             return self.refuse_force_leader(ForceLeaderRefusal::CannotCampaign, cause, ctx);
         }
-        let (phase, since) = (Phase::PreForceLeader, ctx.now);
-        self.force_leader = Some(ForceLeader { phase, failed, since, cause });
+
+        let phase = Phase::PreForceLeader;
+        self.force_leader = Some(ForceLeader { phase, failed, since: ctx.now, cause });
         self.wake_to_chaos(ctx);
         self.handle_ready(ctx, out);
     }
 
-    /// What a tick does for it, before raft-rs ticks. TiKV: `check_force_leader`.
+    /// Advances force leader by one tick, before raft-rs ticks. TiKV: `check_force_leader`.
     pub(super) fn check_force_leader(&mut self, ctx: &mut Context, out: &mut Outbox) {
         let Some(state) = &mut self.force_leader else { return };
         match &mut state.phase {
             Phase::WaitTicks(0) => {
-                // Looks at everything again: a leader that still leads was not alone.
+                // Repeat all checks: a leader that still leads has heard from a quorum.
                 let (failed, cause) = (std::mem::take(&mut state.failed), state.cause);
                 self.enter_force_leader(&failed, cause, ctx, out);
             }
@@ -166,41 +171,44 @@ impl PeerFsm {
         }
     }
 
-    /// Just before the election would time out, looks at who has voted: all voters that are alive
-    /// have to, and no other. TiKV: `fsm/peer.rs:check_force_leader`.
+    /// Checks the votes just before the election would time out: every voter that is alive must
+    /// have granted its vote, and no other may have voted. TiKV: `fsm/peer.rs:check_force_leader`.
     fn count_votes(&mut self, ctx: &mut Context) {
         let raft = &self.node.raft;
         if raft.election_elapsed + 1 < ELECTION_TICKS {
             return;
         }
         let Some(state) = &self.force_leader else { return };
-        let is_voter = |role| matches!(role, PeerRole::Voter | PeerRole::IncomingVoter);
+
+        let is_voter = |role| {
+            matches!(role, PeerRole::Voter | PeerRole::IncomingVoter | PeerRole::DemotingVoter)
+        };
         let expected: Vec<PeerId> = self
             .region()
             .peers
             .iter()
-            .filter(|peer| is_voter(peer.role) || peer.role == PeerRole::DemotingVoter)
-            .filter(|peer| !state.failed.contains(&peer.store))
+            .filter(|peer| is_voter(peer.role) && !state.failed.contains(&peer.store))
             .map(|peer| peer.id)
             .collect();
         let mut votes: Vec<(PeerId, bool)> =
             raft.prs().votes().iter().map(|(id, granted)| (PeerId(*id), *granted)).collect();
         votes.order();
+
         // A vote from a store declared failed means that it is alive. The peer itself may be a
         // learner.
-        let fault = |(id, granted): &(PeerId, bool)| match (expected.contains(id), *granted) {
+        let check_vote = |&(id, granted): &(PeerId, bool)| match (expected.contains(&id), granted) {
             (true, true) => None,
-            (true, false) => Some(VoteFault::Rejected(*id)),
-            (false, granted) => {
-                (*id != self.id()).then_some(VoteFault::Unexpected { from: *id, granted })
-            }
+            (true, false) => Some(VoteFault::Rejected(id)),
+            (false, _) if id == self.id() => None,
+            (false, _) => Some(VoteFault::Unexpected { from: id, granted }),
         };
         let fault = match raft.state {
-            StateRole::Candidate => votes.iter().find_map(fault),
+            StateRole::Candidate => votes.iter().find_map(check_vote),
             StateRole::Follower | StateRole::Leader | StateRole::PreCandidate => {
                 Some(VoteFault::NotCandidate)
             }
         };
+
         let cause = state.cause;
         if let Some(why) = fault {
             self.abandon_force_leader();
@@ -212,14 +220,16 @@ impl PeerFsm {
         }
     }
 
+    /// Makes the candidate the leader, without the votes of the failed stores.
     fn become_force_leader(&mut self, ctx: &mut Context) {
         let Some(state) = &mut self.force_leader else { return };
         state.phase = Phase::ForceLeader;
         state.since = ctx.now;
         let (failed, cause) = (state.failed.clone(), state.cause);
-        let (region, peer, store, term) =
-            (self.region().clone(), self.id(), self.store(), self.term());
-        let running: Vec<StoreId> =
+
+        let region = self.region().clone();
+        let (peer, store, term) = (self.id(), self.store(), self.term());
+        let failed_but_running: Vec<StoreId> =
             failed.iter().copied().filter(|store| ctx.network.is_running(*store)).collect();
         // Since pd#9554 PD also names the stores of TiFlash learners that it has destroyed. They
         // cannot lead.
@@ -232,16 +242,18 @@ impl PeerFsm {
             peer,
             store,
             term,
-            failed_store_runs: running.iter().copied().find(has_voter),
+            failed_store_runs: failed_but_running.iter().copied().find(has_voter),
         };
         self.cause = Some(ctx.emit(kind, causes));
-        if !running.is_empty() {
+        if !failed_but_running.is_empty() {
             ctx.checker.expect_two_leaders(region.id);
         }
+
         // raft-rs elects only by votes, so TiKV makes up those of the voters on failed stores.
         // TiKV: `fsm/peer.rs:on_enter_force_leader`.
-        let is_lost = |role| role != PeerRole::Learner;
-        for dead in region.peers.iter().filter(|p| is_lost(p.role) && failed.contains(&p.store)) {
+        let is_lost_voter =
+            |member: &&Peer| member.role != PeerRole::Learner && failed.contains(&member.store);
+        for dead in region.peers.iter().filter(is_lost_voter) {
             let mut vote = Message { term, from: dead.id.0, to: peer.0, ..Default::default() };
             vote.set_msg_type(MessageType::MsgRequestVoteResponse);
             // Once enough votes are in, raft-rs refuses further ones: no matter.
@@ -271,6 +283,7 @@ impl PeerFsm {
                 .map(|progress| progress.matched)
                 .fold(raft.raft_log.persisted, u64::min)
         });
+
         // As in Raft, a leader commits only entries of its own term, and all before them (Raft
         // §5.4.2).
         let in_this_term = raft.raft_log.term(replicated).is_ok_and(|term| raft.term <= term);
@@ -279,7 +292,7 @@ impl PeerFsm {
         }
     }
 
-    /// PD's order to end it, or its expiry.
+    /// Ends force leader, by PD's order or because it has expired.
     pub(super) fn exit_force_leader(&mut self, ctx: &mut Context, out: &mut Outbox) {
         let was_entered = self.is_force_leader();
         if self.force_leader.is_none() {
@@ -291,6 +304,7 @@ impl PeerFsm {
             let kind = EventKind::ForceLeaderExited { region, store };
             self.cause = Some(ctx.emit(kind, self.cause));
         }
+
         // It led without a quorum, which is only for the recovery: it steps down and campaigns.
         // Normally the failed voters are learners by now, and the others can elect a leader. TiKV:
         // `fsm/peer.rs:on_exit_force_leader`.
@@ -303,7 +317,7 @@ impl PeerFsm {
         self.wake_to_chaos(ctx);
     }
 
-    /// Ends a force leader that nobody ended for a minute; looked at by the stale check.
+    /// Ends a force leader that has lasted more than a minute. The stale check calls this.
     pub(super) fn expire_force_leader(&mut self, ctx: &mut Context, out: &mut Outbox) {
         let since = self.force_leader.as_ref().map(|state| state.since);
         if self.is_force_leader() && since.is_some_and(|since| EXPIRY < ctx.now.since(since)) {
@@ -311,7 +325,7 @@ impl PeerFsm {
         }
     }
 
-    /// It lost leadership: "step down in force leader state".
+    /// Ends force leader when the peer loses its leadership: "step down in force leader state".
     pub(super) fn on_force_leader_deposed(&mut self) {
         if self.is_force_leader() {
             self.abandon_force_leader();

@@ -1,4 +1,4 @@
-//! Sleeping regions: a quiet leader asks every member, then all stop ticking.
+//! Hibernation: the leader of a quiet region asks every member to agree, then all stop ticking.
 //! TiKV: `hibernate_state.rs`, `peer.rs:check_{before,after}_tick`.
 //!
 //! A member on a dead store never agrees. Up to 8.5.4 it keeps its region awake for ever, later
@@ -21,21 +21,21 @@ enum GroupState {
     Ordered,
     /// Awake since something is wrong: it may campaign, and does not sleep.
     Chaos,
-    /// A sleeper that has not heard from its leader at one stale check; at the next it wakes.
+    /// Asleep, and has not heard from its leader at one stale check; at the next it wakes.
     PreChaos,
     /// Asleep.
     Idle,
 }
 
-/// A peer's sleep.
+/// A peer's hibernation state. TiKV: `HibernateState`.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Hibernation {
     state: GroupState,
-    /// Ticks slept through at the beginning, made up for on waking.
+    /// The first ticks that a follower has slept through, which it replays on waking.
     missing_ticks: u64,
     /// Members that agreed to sleep.
     agreed: Vec<PeerId>,
-    /// Whether the peer led when raft-rs was last looked at.
+    /// Whether the peer led at the last `Ready`; used to detect a change of role.
     pub(super) was_leader: bool,
 }
 
@@ -48,7 +48,7 @@ impl Hibernation {
         matches!(self.state, GroupState::Idle | GroupState::PreChaos)
     }
 
-    /// Whether the leader it knows may still hold a lease, as TiKV's force leader asks.
+    /// Whether the peer is awake, so that the leader it knows may still hold a lease.
     pub(super) fn may_hear_from_leader(&self) -> bool {
         matches!(self.state, GroupState::Ordered | GroupState::Chaos)
     }
@@ -69,23 +69,23 @@ impl Hibernation {
 }
 
 impl PeerFsm {
-    /// Whether the peer sleeps through this tick. For the first few it only counts them: made up
-    /// for on waking, they let a follower campaign soon, but not before a living leader's next
+    /// Whether the peer sleeps through this tick. A follower counts the first few such ticks, and
+    /// replays them on waking: it can then campaign soon, but not before a living leader's next
     /// heartbeat. TiKV: `fsm/peer.rs:on_raft_base_tick`.
     pub(super) fn sleeps_through_tick(&mut self, ctx: &mut Context) -> bool {
         if !self.hibernation.is_idle() {
             return false;
         }
-        let on_waking =
+        let elapsed_on_waking =
             self.node.raft.election_elapsed + self.hibernation.missing_ticks as usize + 1;
-        if !self.is_leader() && on_waking + HEARTBEAT_TICKS < ELECTION_TICKS {
+        if !self.is_leader() && elapsed_on_waking + HEARTBEAT_TICKS < ELECTION_TICKS {
             self.hibernation.missing_ticks += 1;
             self.arm_tick(ctx);
         }
         true
     }
 
-    /// The end of a tick: sleep or go on.
+    /// Hibernates if the peer may, and otherwise schedules the next tick.
     pub(super) fn after_tick(&mut self, ctx: &mut Context, out: &mut Outbox) {
         // Followers stop ticking by themselves, since the leader keeps them up to date. The leader
         // has to ask all first: once it sleeps, nobody would notice that a member lacks something.
@@ -98,6 +98,7 @@ impl PeerFsm {
             self.hibernation.state = GroupState::Idle;
             self.hibernation.agreed.clear();
         }
+
         // A sleeping follower still counts a few ticks, see `sleeps_through_tick`.
         if !may_sleep || !self.is_leader() {
             self.arm_tick(ctx);
@@ -107,7 +108,7 @@ impl PeerFsm {
         }
     }
 
-    /// Whether enough members have the whole log, and nothing is under way. TiKV:
+    /// Whether enough members have the whole log, and the leader has no pending work. TiKV:
     /// `peer.rs:check_before_tick`.
     fn leader_may_sleep(&self, ctx: &Context) -> bool {
         let last = self.last_index();
@@ -120,21 +121,22 @@ impl PeerFsm {
             && self.suffice(ctx, is_complete)
     }
 
-    /// Whether the members for which something holds suffice to sleep: all of them, or a quorum
-    /// where the others are down. TiKV: `hibernate_state.rs:maybe_hibernate`.
-    fn suffice(&self, ctx: &Context, holds: impl Fn(PeerId) -> bool) -> bool {
+    /// Whether enough members are ready to hibernate: all of them or, in later releases, a quorum
+    /// if the rest are down. TiKV: `hibernate_state.rs:maybe_hibernate`.
+    fn suffice(&self, ctx: &Context, is_ready: impl Fn(PeerId) -> bool) -> bool {
         let members = || self.region().peers.iter().map(|peer| peer.id);
         ctx.knobs.decide(|down_members| match down_members {
-            DownMembers::KeepAwake => members().all(&holds),
+            DownMembers::KeepAwake => members().all(&is_ready),
             DownMembers::LeftOut => {
-                let those = members().filter(|peer| holds(*peer)).map(|peer| peer.0).collect();
-                members().all(|peer| holds(peer) || self.down.contains(&peer))
-                    && self.node.raft.prs().has_quorum(&those)
+                let ready = members().filter(|peer| is_ready(*peer)).map(|peer| peer.0).collect();
+                members().all(|peer| is_ready(peer) || self.down.contains(&peer))
+                    && self.node.raft.prs().has_quorum(&ready)
             }
         })
     }
 
-    /// Asks the members that have not agreed yet. TiKV: `quorum_agree_to_hibernate`.
+    /// Whether enough members have agreed to hibernate. If not, asks those that have not.
+    /// TiKV: `quorum_agree_to_hibernate`.
     fn members_agree(&mut self, ctx: &Context, out: &mut Outbox) -> bool {
         let region = self.region().clone();
         let agreed = |peer: PeerId| peer == self.id() || self.hibernation.agreed.contains(&peer);
@@ -165,8 +167,8 @@ impl PeerFsm {
         }
     }
 
-    /// Wakes up for an election, which means that something is wrong, and for any message of the
-    /// leader.
+    /// Wakes the peer for an election message, which means that something is wrong, and for any
+    /// message from its leader.
     /// TiKV: `fsm/peer.rs:on_raft_message`.
     pub(super) fn wake_for(&mut self, message: &Message, ctx: &mut Context) {
         #[expect(
@@ -184,7 +186,7 @@ impl PeerFsm {
         }
     }
 
-    /// Back to ticking as usual. TiKV: `reset_raft_tick(GroupState::Ordered)`.
+    /// Resumes normal ticking. TiKV: `reset_raft_tick(GroupState::Ordered)`.
     pub(super) fn wake(&mut self, ctx: &mut Context) {
         self.hibernation.state = GroupState::Ordered;
         self.hibernation.agreed.clear();
@@ -195,14 +197,14 @@ impl PeerFsm {
         }
     }
 
-    /// Something is wrong with the leader, or recovery needs the peer awake.
+    /// Wakes the peer and keeps it awake: its leader may be gone, or unsafe recovery needs it.
     pub(super) fn wake_to_chaos(&mut self, ctx: &mut Context) {
         self.hibernation.state = GroupState::Chaos;
         self.hibernation.agreed.clear();
         self.arm_tick(ctx);
     }
 
-    /// What the stale check, every five minutes, does to a hibernated peer. TiKV:
+    /// The part of the stale check, run every five minutes, that concerns hibernation. TiKV:
     /// `fsm/peer.rs:on_check_peer_stale_state_tick`.
     pub(super) fn on_hibernated_stale_check(&mut self, ctx: &mut Context, out: &mut Outbox) {
         match self.hibernation.state {

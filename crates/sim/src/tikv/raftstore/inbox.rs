@@ -1,7 +1,7 @@
-//! What a store does with a message before a peer sees it. Members come and go, and messages are
-//! late: one may be for a peer that was destroyed, or that does not exist yet, or come from one
-//! that was removed and does not know. TiKV: `fsm/store.rs:{check_msg, maybe_create_peer}`,
-//! `fsm/peer.rs:check_msg`.
+//! The checks that a store makes on a message before a peer sees it. Members come and go, and
+//! messages are late: one may be for a peer that was destroyed or does not exist yet, or come from
+//! a peer that was removed and does not know. A `Gc` message tells such a peer to destroy itself.
+//! TiKV: `fsm/store.rs:{check_msg, maybe_create_peer}`, `fsm/peer.rs:check_msg`.
 
 use raft::eraftpb::MessageType;
 
@@ -19,6 +19,7 @@ use crate::world::network::{Body, Envelope};
 const LEADER_MISSED: u64 = 10 * MINUTE;
 
 impl Store {
+    /// Routes a message from another store to its peer, which may first have to be created.
     pub(crate) fn on_envelope(&mut self, envelope: Box<Envelope>, ctx: &mut Context) {
         self.received.insert(envelope.from.store, ctx.now);
         // The region was merged into another while the sender was away: it learns into which, and
@@ -38,6 +39,7 @@ impl Store {
             | Body::HibernateResponse
             | Body::WantRollback(_) => {}
         }
+
         let region = envelope.region;
         if let Some(peer) = self.peer(region) {
             // The sender has missed its own removal. If it campaigns it has to destroy itself,
@@ -50,11 +52,12 @@ impl Store {
             if envelope.to.id < peer.id() {
                 return;
             }
-            if peer.id() < envelope.to.id {
+            if envelope.to.id > peer.id() {
                 // The region was given a new peer here, so the one that is here has been removed.
                 self.destroy(region, DestroyReason::NotAMember, envelope.cause, ctx);
             }
         }
+
         if !self.peers.contains_key(&region) {
             // Nobody tells a store to create a peer. The new member's leader sends it a heartbeat,
             // and the store creates the peer for it: without data, until a snapshot comes. TiKV:
@@ -69,6 +72,7 @@ impl Store {
             }
             self.create_peer(&envelope, ctx);
         }
+
         // Two peers of a store never share keys, so the snapshot waits until the other has applied
         // its split or merge. The leader sends it again. TiKV: `fsm/peer.rs:check_snapshot`.
         if let Body::Snapshot(_, range, _) = &envelope.body
@@ -76,6 +80,7 @@ impl Store {
         {
             return;
         }
+
         let snapshot = match &envelope.body {
             Body::Snapshot(_, range, _) => Some((range.clone(), envelope.cause)),
             Body::Raft(_)
@@ -93,21 +98,23 @@ impl Store {
         }
     }
 
-    /// Whether a message may bring a peer into being here, where the region has none. TiKV:
-    /// `fsm/store.rs:check_msg`.
+    /// Whether a message may create a peer, on a store that has none of its region. A stale sender
+    /// may be answered with `Gc`. TiKV: `fsm/store.rs:check_msg`.
     fn may_create(&mut self, envelope: &Envelope, ctx: &mut Context) -> bool {
         let region = envelope.region;
         let Some(tombstone) = self.tombstones.get(&region) else {
             return is_initial(&envelope.body);
         };
-        // The sender knows less of the region than the peer that was destroyed here.
+
+        // The sender's epoch is older than that of the peer that was destroyed here.
         if envelope.epoch < tombstone.region.epoch {
-            // If it was no longer a member by then, it has to go, too.
+            // If the sender was no longer a member by then, it has to destroy itself too.
             if tombstone.region.peer_on(envelope.from.store).is_none() {
                 self.send_gc_if_vote(envelope, ctx);
             }
             return false;
         }
+
         // A peer that was destroyed as a member never comes back under its id, though the leader
         // still counts on it: it has lost its log, and with it what it had voted for and
         // acknowledged. Only a peer with a new id can take its place. This is why a TiFlash learner
@@ -120,8 +127,8 @@ impl Store {
         is_initial(&envelope.body)
     }
 
-    /// Whether another region's peer here still has keys of this one: it has yet to apply the
-    /// split that made it. TiKV: `fsm/peer.rs:check_snapshot`, `fsm/store.rs:maybe_create_peer`.
+    /// Whether a peer of another region here still has keys of `range`, because it has yet to apply
+    /// a split. TiKV: `fsm/peer.rs:check_snapshot`, `fsm/store.rs:maybe_create_peer`.
     fn overlaps(&self, range: &Region) -> bool {
         let others = self.peers().filter(|peer| peer.region_id() != range.id);
         let overlaps = |peer: &PeerFsm| {
@@ -130,8 +137,8 @@ impl Store {
         others.filter(|peer| peer.is_initialized()).any(overlaps)
     }
 
-    /// A candidate asks for the vote of a peer that a split has yet to create here: the vote is
-    /// kept until then. TiKV: `StoreMeta::pending_msgs`.
+    /// Keeps a vote request for a peer that a split has yet to create here, and drops any other
+    /// message. TiKV: `StoreMeta::pending_msgs`.
     fn keep_early_vote(&mut self, envelope: Box<Envelope>) {
         if asks_for_vote(&envelope.body) {
             if self.early_votes.len() == EARLY_VOTES {
@@ -145,20 +152,22 @@ impl Store {
     fn record_refusal(&mut self, envelope: &Envelope, ctx: &mut Context) {
         let Body::Raft(message) = &envelope.body else { return };
         let (region, peer, store) = (envelope.region, envelope.to.id, self.id());
-        let is_leader = message.get_msg_type() == MessageType::MsgHeartbeat;
-        if is_leader && self.refused.insert(region, message.term) != Some(message.term) {
+        let is_from_leader = message.get_msg_type() == MessageType::MsgHeartbeat;
+        if is_from_leader && self.refused.insert(region, message.term) != Some(message.term) {
             let tombstone = ctx.events.latest(Subject::Peer(region, peer));
             let causes: Vec<_> = tombstone.into_iter().chain(envelope.cause).collect();
             ctx.emit(EventKind::TombstoneRefused { region, peer, store }, causes);
         }
     }
 
+    /// Creates an uninitialized peer for a message's receiver. Its data comes with a snapshot.
     fn create_peer(&mut self, envelope: &Envelope, ctx: &mut Context) {
         let (region, store, id) = (envelope.region, self.id(), envelope.to.id);
         let mut storage = PeerStorage::uninitialized(region);
         storage.hard_state = self.hard_states.remove(&region).unwrap_or_default();
         // Only term and vote carry over. A peer that tikv-ctl left without members had a log.
         storage.hard_state.commit = 0;
+
         let mut fsm = PeerFsm::new(store, id, storage, 1, envelope.cause, ctx);
         fsm.adopt_replication(self.replication.clone(), ctx);
         self.peers.insert(region, Box::new(fsm));
@@ -166,18 +175,20 @@ impl Store {
         ctx.emit(EventKind::PeerCreated { region, peer: id, store }, envelope.cause);
     }
 
-    /// Answers a removed peer that campaigns: it has been removed.
+    /// Tells a removed peer to destroy itself, if its message is a vote request.
     fn send_gc_if_vote(&mut self, envelope: &Envelope, ctx: &mut Context) {
         if asks_for_vote(&envelope.body) {
             self.send_gc(envelope, ctx);
         }
     }
 
+    /// Tells the sender to destroy itself. This store's epoch of the region serves as the proof.
     fn send_gc(&mut self, envelope: &Envelope, ctx: &mut Context) {
-        let peer = self.peer(envelope.region).map(|peer| peer.region().epoch);
-        let tombstone =
+        let peer_epoch = self.peer(envelope.region).map(|peer| peer.region().epoch);
+        let tombstone_epoch =
             self.tombstones.get(&envelope.region).map(|tombstone| tombstone.region.epoch);
-        let Some(epoch) = peer.or(tombstone) else { return };
+        let Some(epoch) = peer_epoch.or(tombstone_epoch) else { return };
+
         let mut out = Outbox::default();
         out.messages.push(Box::new(Envelope {
             region: envelope.region,
@@ -192,7 +203,7 @@ impl Store {
         self.flush(out, ctx);
     }
 
-    /// Another store says that this region has no peer here any more. TiKV:
+    /// Destroys a peer here that another store, with a newer epoch, reports as removed. TiKV:
     /// `fsm/peer.rs:handle_gc_peer_msg`.
     fn on_gc(&mut self, envelope: &Envelope, ctx: &mut Context) {
         let region = envelope.region;
@@ -203,8 +214,8 @@ impl Store {
         }
     }
 
-    /// A peer asks whether it still belongs. One that was destroyed here answers too, by what its
-    /// region was then. TiKV: `fsm/peer.rs:check_msg`, `fsm/store.rs:check_msg`.
+    /// Answers a peer that asks whether it is still a member. A tombstone answers too, from its
+    /// last state of the region. TiKV: `fsm/peer.rs:check_msg`, `fsm/store.rs:check_msg`.
     fn on_check_stale(&mut self, envelope: &Envelope, ctx: &mut Context) {
         if self.knows_removed(envelope.region, envelope.from.store, envelope.epoch) {
             self.send_gc(envelope, ctx);
@@ -219,17 +230,17 @@ impl Store {
         asker: StoreId,
         epoch: RegionEpoch,
     ) -> bool {
-        let here = self.peer(region).map(|peer| &**peer.region());
+        let from_peer = self.peer(region).map(|peer| &**peer.region());
         let known =
-            here.or_else(|| self.tombstones.get(&region).map(|tombstone| &*tombstone.region));
+            from_peer.or_else(|| self.tombstones.get(&region).map(|tombstone| &*tombstone.region));
         known.is_some_and(|known| known.has_removed(asker, epoch))
     }
 }
 
 impl PeerFsm {
-    /// A peer that has not heard from a leader for long asks the other members whether it still
-    /// belongs: one that was removed without noticing, as a learner which knows its old leader,
-    /// would never find out. TiKV: `fsm/peer.rs:on_check_peer_stale_state_tick`,
+    /// Asks the other members whether this peer is still one, after ten minutes without a leader.
+    /// A peer that missed its removal, such as a learner that still knows its old leader, would
+    /// otherwise never find out. TiKV: `fsm/peer.rs:on_check_peer_stale_state_tick`,
     /// `peer.rs:check_stale_state`.
     pub(super) fn ask_whether_stale(&mut self, ctx: &mut Context, out: &mut Outbox) {
         if self.is_leader() {
@@ -241,8 +252,9 @@ impl PeerFsm {
             return;
         }
         let region = self.region().clone();
-        let others = region.peers.iter().filter(|peer| peer.id != self.id());
-        others.for_each(|other| self.send(*other, Body::CheckStalePeer, out));
+        for other in region.peers.iter().filter(|peer| peer.id != self.id()) {
+            self.send(*other, Body::CheckStalePeer, out);
+        }
     }
 }
 
@@ -253,8 +265,8 @@ fn asks_for_vote(body: &Body) -> bool {
     ))
 }
 
-/// Whether a message is one by which a leader or candidate makes itself known to a peer that does
-/// not exist yet. TiKV: `util.rs:is_initial_msg`.
+/// Whether a message may create its receiver: a vote request, or a leader's first heartbeat.
+/// TiKV: `util.rs:is_initial_msg`.
 pub(super) fn is_initial(body: &Body) -> bool {
     use raft::eraftpb::MessageType as M;
     match body {

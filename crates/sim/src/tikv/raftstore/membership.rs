@@ -5,8 +5,8 @@ use crate::base::ids::StoreId;
 use crate::base::region::{Peer, PeerRole, Region};
 use crate::proto::message::PeerChange;
 
-/// The region after `changes` are applied: none leaves a joint configuration, one is simple,
-/// several enter a joint configuration.
+/// The region after `changes` are applied. An empty list leaves a joint configuration, a single
+/// change applies directly, and several enter a joint configuration.
 ///
 /// The conf_ver grows by the number of changes; on leaving, by the number of peers whose joint
 /// role ends.
@@ -24,6 +24,7 @@ pub(crate) fn changed(region: &Region, changes: &[PeerChange]) -> Region {
     next
 }
 
+/// Gives every peer in a joint role its final role.
 fn leave_joint(region: &mut Region) {
     for peer in &mut region.peers {
         let role = match peer.role {
@@ -36,27 +37,27 @@ fn leave_joint(region: &mut Region) {
     }
 }
 
-/// Applies one change. `promoted` is what a peer that becomes a voter is at first, `demoted` what
-/// a voter that becomes a learner is at first.
+/// Applies one change. A new voter gets the role `promoted`, and a demoted voter the role
+/// `demoted`: these are the joint roles if the change is one of several.
 fn change_one(region: &mut Region, change: PeerChange, promoted: PeerRole, demoted: PeerRole) {
     region.epoch.conf_ver += 1;
     let peer = change.peer();
-    let present = region.peers.iter().position(|member| member.id == peer.id);
-    match (change, present) {
+    let position = region.peers.iter().position(|member| member.id == peer.id);
+    match (change, position) {
         (PeerChange::AddVoter(_), None) => region.peers.push(Peer { role: promoted, ..peer }),
         (PeerChange::AddLearner(_), None) => {
             region.peers.push(Peer { role: PeerRole::Learner, ..peer });
         }
-        (PeerChange::AddVoter(_), Some(at)) => match region.peers[at].role {
-            PeerRole::Learner => region.peers[at].role = promoted,
+        (PeerChange::AddVoter(_), Some(index)) => match region.peers[index].role {
+            PeerRole::Learner => region.peers[index].role = promoted,
             PeerRole::Voter | PeerRole::IncomingVoter | PeerRole::DemotingVoter => {}
         },
-        (PeerChange::AddLearner(_), Some(at)) => match region.peers[at].role {
-            PeerRole::Voter => region.peers[at].role = demoted,
+        (PeerChange::AddLearner(_), Some(index)) => match region.peers[index].role {
+            PeerRole::Voter => region.peers[index].role = demoted,
             PeerRole::Learner | PeerRole::IncomingVoter | PeerRole::DemotingVoter => {}
         },
-        (PeerChange::Remove(_), Some(at)) => {
-            region.peers.remove(at);
+        (PeerChange::Remove(_), Some(index)) => {
+            region.peers.remove(index);
         }
         (PeerChange::Remove(_), None) => {}
     }
@@ -64,16 +65,18 @@ fn change_one(region: &mut Region, change: PeerChange, promoted: PeerRole, demot
 
 /// Whether the voters outside `failed` form a quorum, in both halves of a joint configuration.
 pub(crate) fn has_quorum_without(region: &Region, failed: &[StoreId]) -> bool {
-    let majority_lives = |counts: fn(PeerRole) -> bool| {
-        let voters = region.peers.iter().filter(|peer| counts(peer.role));
-        let (alive, all) = voters.fold((0, 0), |(alive, all), peer| {
-            (alive + u64::from(!failed.contains(&peer.store)), all + 1)
-        });
-        all / 2 < alive
+    let majority_lives = |is_voter: fn(PeerRole) -> bool| {
+        let mut voters = 0_u64;
+        let mut alive = 0_u64;
+        for peer in region.peers.iter().filter(|peer| is_voter(peer.role)) {
+            voters += 1;
+            alive += u64::from(!failed.contains(&peer.store));
+        }
+        alive > voters / 2
     };
-    majority_lives(|role| matches!(role, PeerRole::Voter | PeerRole::IncomingVoter))
-        && (!region.in_joint_state()
-            || majority_lives(|role| matches!(role, PeerRole::Voter | PeerRole::DemotingVoter)))
+    let is_new_voter = |role| matches!(role, PeerRole::Voter | PeerRole::IncomingVoter);
+    let is_old_voter = |role| matches!(role, PeerRole::Voter | PeerRole::DemotingVoter);
+    majority_lives(is_new_voter) && (!region.in_joint_state() || majority_lives(is_old_voter))
 }
 
 /// Whether TiKV would propose these changes at all: several that touch learners only, that name a
@@ -97,13 +100,13 @@ pub(crate) fn is_proposable(region: &Region, changes: &[PeerChange]) -> bool {
                 PeerChange::Remove(peer) => role_of(*peer) != Some(PeerRole::Learner),
                 PeerChange::AddVoter(_) | PeerChange::AddLearner(_) => false,
             });
-            let is_twice = |(at, change): (usize, &PeerChange)| {
-                several[..at].iter().any(|other| other.peer().id == change.peer().id)
+            let repeats_a_peer = |(index, change): (usize, &PeerChange)| {
+                several[..index].iter().any(|other| other.peer().id == change.peer().id)
             };
             !region.in_joint_state()
                 && touches_a_voter
                 && !removes_a_voter
-                && !several.iter().enumerate().any(is_twice)
+                && !several.iter().enumerate().any(repeats_a_peer)
         }
     }
 }

@@ -1,7 +1,12 @@
 //! A store: one TiKV or TiFlash process, its disk, and the peers it runs.
 //!
-//! Peers never touch each other: what one wants of the rest of the world goes into an outbox,
-//! which the store empties into its raft client, PD, or the tombstone.
+//! [`Store`] owns one [`PeerFsm`] per region, and each of these wraps a raft-rs node. Peers never
+//! call each other. A peer puts its messages, PD heartbeats and requests to the store into an
+//! `Outbox`, which the store flushes afterwards. Start at `Store::with_peer`, then read `inbox`
+//! (incoming messages) and `peer` (ticks and Raft's `Ready`).
+//!
+//! A `cause` is the earlier event that a new event names as its reason. An incarnation numbers the
+//! processes of a store, so that the timers of an earlier process can be ignored.
 
 mod apply;
 mod disk_full;
@@ -62,37 +67,38 @@ pub const STORE_HEARTBEAT_MS: u64 = 10 * SECOND;
 /// An unreachable store is broadcast to the peers at most this often.
 /// TiKV: `raftstore.unreachable-backoff`.
 const UNREACHABLE_BACKOFF: u64 = 10 * SECOND;
-/// How many votes are kept for peers that do not exist yet. TiKV: `StoreMeta::new`.
+/// How many vote requests are kept for peers that do not exist yet. TiKV: `StoreMeta::new`.
 const EARLY_VOTES: usize = 20;
 
 #[derive(Debug)]
 pub struct Store {
     meta: StoreMeta,
-    /// The number of its latest process, and whether that runs.
+    /// Number of the store's latest process; 0 before the first start.
     incarnation: u64,
     running: bool,
-    /// The event since which its process waits for PD, before it counts as running.
+    /// Set while a started process has not reached PD yet: the event that began the wait.
     pub(crate) waiting_for_pd: Option<EventId>,
     disk_lost: bool,
-    /// Its disk is not mounted, so that its data directory is an empty one on the root disk.
+    /// The disk is not mounted, so the data directory is an empty one on the root disk.
     pub(crate) unmounted: bool,
-    /// The id its machine got when it started on an empty disk.
+    /// The new store id that the machine got when it started on an empty disk.
     replaced_by: Option<StoreId>,
     /// Boxed, so that a search touches the ids alone.
     pub(crate) peers: SortedMap<RegionId, Box<PeerFsm>>,
-    /// What is on disk of a stopped process's peers.
+    /// The peers' state on disk while the process is stopped.
     disk: SortedMap<RegionId, DiskPeer>,
     /// Terms and votes on disk, of peers that never got their region's data before the process
     /// ended. A new peer of the region begins with them. TiKV: `peer_storage.rs:init_raft_state`.
     hard_states: SortedMap<RegionId, HardState>,
     /// Peers destroyed here. TiKV keeps a `RegionLocalState` in state Tombstone.
     tombstones: SortedMap<RegionId, Tombstone>,
-    /// Votes asked of peers that a split has yet to make here. TiKV: `StoreMeta.pending_msgs`.
+    /// Vote requests for peers that a split has yet to create here. TiKV: `StoreMeta.pending_msgs`.
     early_votes: VecDeque<Box<Envelope>>,
-    /// What regions of peers here were merged into, as other stores have reported.
+    /// The target of each merged source that still has a peer here, as reported by other stores.
     /// TiKV: `StoreMeta.pending_merge_targets`.
     merge_targets: SortedMap<RegionId, Arc<Region>>,
     client: RaftClient,
+    /// The unsafe recovery plan being executed.
     plan: Option<PlanExecution>,
     /// PD's last status of DR Auto-Sync.
     replication: Option<Arc<DrStatus>>,
@@ -100,11 +106,12 @@ pub struct Store {
     received: SortedMap<StoreId, Millis>,
     /// When each store was last broadcast as unreachable.
     broadcast: SortedMap<StoreId, Millis>,
-    /// Leaders' terms for which a refusal by a tombstone has been recorded.
+    /// By region, the last leader term for which `TombstoneRefused` was emitted.
     refused: SortedMap<RegionId, u64>,
+    /// Failed resolves of earlier processes.
     failed_resolves_before: u64,
-    /// The size of its replicas, unless one has changed since the last store heartbeat. To add
-    /// them up each time would cost more than all else that hibernated Regions do.
+    /// Cached total size of the replicas; `None` if one has changed since the last store heartbeat.
+    /// Summing them each time would cost more than everything else that hibernated Regions do.
     measured_mib: Option<u64>,
 }
 
@@ -121,7 +128,7 @@ struct Tombstone {
     id: PeerId,
     /// The region as the peer last knew it.
     region: Arc<Region>,
-    /// The region that took it in, as it was before, if the peer ended by a merge.
+    /// If the peer ended in a merge: the target region, as it was before the merge.
     merged_into: Option<Arc<Region>>,
 }
 
@@ -158,7 +165,7 @@ impl Store {
         self.meta.id
     }
 
-    /// What it tells PD of itself.
+    /// The metadata that the store registers with PD.
     pub fn meta(&self) -> &StoreMeta {
         &self.meta
     }
@@ -172,7 +179,7 @@ impl Store {
         self.waiting_for_pd.is_some()
     }
 
-    /// Whether it runs or waits for PD.
+    /// Whether the process is running or waiting for PD.
     pub fn has_process(&self) -> bool {
         self.running || self.waits_for_pd()
     }
@@ -208,7 +215,7 @@ impl Store {
         running.chain(self.disk.values().map(|peer| &peer.storage.region)).cloned()
     }
 
-    /// The entries in the logs of all its peers, and the copies that wait to be applied.
+    /// Total length of the peers' Raft logs, plus the copies of entries that wait to be applied.
     pub(crate) fn log_entries(&self) -> u64 {
         let length = |log: &PeerStorage| log.last_entry_index() - log.truncated_index;
         let running =
@@ -226,7 +233,7 @@ impl Store {
         self.tombstones.iter().map(|(region, tombstone)| (*region, tombstone.id))
     }
 
-    /// What it believes of other stores' addresses.
+    /// The cache of other stores' addresses.
     pub fn resolver(&self) -> &ResolverCache {
         self.client.resolver()
     }
@@ -251,20 +258,21 @@ impl Store {
         self.disk.insert(region.id, DiskPeer { id, storage, size_mib });
     }
 
-    /// Puts writes into the log of a peer on such a disk, of which so many were committed.
+    /// Adds `writes` entries, `committed` of them committed, to the log of a peer just placed.
     pub(crate) fn place_writes(&mut self, region: RegionId, writes: u64, committed: u64) {
         let peer = self.disk.get_mut(&region).expect("the peer was just placed");
         peer.storage.begin_with_writes(writes, committed);
     }
 
-    /// A table's keys are deleted; a region that has no others is as small as an empty one then.
+    /// Deletes a table's keys. A region that lies wholly in the table shrinks to the minimum size.
     /// TiKV: `UnsafeDestroyRange`.
     pub(crate) fn destroy_table(&mut self, table: TableId) {
         self.measured_mib = None;
-        let (start, end) = (Key::table_prefix(table), Key::table_prefix(TableId(table.0 + 1)));
+        let start = Key::table_prefix(table);
+        let end = Key::table_prefix(TableId(table.0 + 1));
         for peer in self.peers.values_mut() {
             let region = peer.region();
-            // Where the last region of all begins in a table, nothing comes after that table.
+            // An open-ended region that starts in the table counts too: no table follows it.
             let is_inside = (&start..&end).contains(&&region.start)
                 && (region.end.is_empty() || region.end <= end);
             peer.forget_rows(table);
@@ -287,8 +295,7 @@ impl Store {
         self.running = true;
         self.client = RaftClient::new(self.id());
         for (region, peer) in std::mem::take(&mut self.disk) {
-            let (store, size) = (self.id(), peer.size_mib);
-            let fsm = PeerFsm::new(store, peer.id, peer.storage, size, cause, ctx);
+            let fsm = PeerFsm::new(self.id(), peer.id, peer.storage, peer.size_mib, cause, ctx);
             self.peers.insert(region, Box::new(fsm));
         }
         ctx.schedule(heartbeat_in, Scheduled::StoreTick(self.incarnation()));
@@ -309,6 +316,7 @@ impl Store {
         self.refused.clear();
         self.early_votes.clear();
         self.merge_targets.clear();
+
         for (region, mut peer) in std::mem::take(&mut self.peers) {
             peer.fail_requests(RequestOutcome::StoreNotReachable, ctx);
             let (id, size_mib) = (peer.id(), peer.size_mib());
@@ -331,7 +339,7 @@ impl Store {
         self.unmounted = false;
     }
 
-    /// Its machine has started on an empty disk, as another store.
+    /// Records that the machine has started on an empty disk and registered as `store`.
     pub(crate) fn replace_by(&mut self, store: StoreId) {
         assert!(self.disk_lost, "the disk of store {} knows its id", self.id());
         self.replaced_by = Some(store);
@@ -352,7 +360,7 @@ impl Store {
         self.unmounted
     }
 
-    /// Whether a process would find its data directory empty, and take itself for a new store.
+    /// Whether a process would find an empty data directory, and start as a new store.
     pub fn finds_no_data(&self) -> bool {
         self.disk_lost || self.unmounted
     }
@@ -368,7 +376,7 @@ impl Store {
         }
     }
 
-    /// Lets the peer of a timer do something, unless it is gone.
+    /// Runs `f` on the peer that set `timer`, unless that peer was destroyed or restarted since.
     fn on_timer(
         &mut self,
         timer: Timer,
@@ -383,7 +391,7 @@ impl Store {
         }
     }
 
-    /// Lets a peer do something, if the store has one.
+    /// Runs `f` on the region's peer, if the store has one, and flushes the peer's outbox.
     pub(crate) fn with_peer(
         &mut self,
         region: RegionId,
@@ -397,7 +405,7 @@ impl Store {
         }
     }
 
-    /// What follows whatever a peer did.
+    /// Flushes a peer's outbox, and advances unsafe recovery, which may have waited for the peer.
     fn finish(&mut self, region: RegionId, mut out: Outbox, ctx: &mut Context) {
         if let Some(peer) = self.peers.get_mut(&region) {
             peer.check_work(ctx, &mut out);
@@ -406,10 +414,12 @@ impl Store {
         self.check_plan(ctx);
     }
 
-    /// PD has a new leader: every leader of a region reports within the minute, also if it
-    /// hibernates. TiKV: `PeerMsg::HeartbeatPd` on `PdClient::handle_reconnect`.
+    /// PD has a new leader: every region leader reports to it within a minute, even a hibernated
+    /// one. TiKV: `PeerMsg::HeartbeatPd` on `PdClient::handle_reconnect`.
     pub(crate) fn on_pd_reconnected(&mut self, ctx: &mut Context) {
-        self.peers.values_mut().filter(|peer| peer.is_leader()).for_each(|p| p.arm_pd_tick(ctx));
+        for leader in self.peers.values_mut().filter(|peer| peer.is_leader()) {
+            leader.arm_pd_tick(ctx);
+        }
     }
 
     pub(crate) fn on_peer_tick(&mut self, timer: Timer, ctx: &mut Context) {
@@ -420,6 +430,7 @@ impl Store {
         self.on_timer(timer, ctx, PeerFsm::on_pd_tick);
     }
 
+    /// Runs a peer's stale check, every five minutes. It also times out unsafe recovery.
     pub(crate) fn on_stale_tick(&mut self, timer: Timer, ctx: &mut Context) {
         self.on_timer(timer, ctx, |peer, ctx, out| {
             ctx.schedule(STALE_CHECK_MS, Scheduled::StaleTick(timer));
@@ -431,17 +442,17 @@ impl Store {
         self.check_plan(ctx);
     }
 
-    /// A peer's writes have reached a slow disk: what it says after them leaves.
+    /// A slow disk has persisted a peer's writes: sends the messages that had to wait for them.
     pub(crate) fn on_written(&mut self, timer: Timer, written: Envelopes, ctx: &mut Context) {
         self.on_timer(timer, ctx, |_, _, out| out.messages = written);
     }
 
-    /// A peer on a slow disk is done with applying.
+    /// A slow disk's apply delay has passed: applies the entries that waited.
     pub(crate) fn on_apply_due(&mut self, timer: Timer, ctx: &mut Context) {
         self.on_timer(timer, ctx, PeerFsm::apply_what_waits);
     }
 
-    /// A step of a PD operator has arrived.
+    /// Passes a step of a PD operator to the region's peer.
     pub(crate) fn on_schedule(&mut self, schedule: &Schedule, ctx: &mut Context) {
         if let ScheduleStep::Merge(target) = &schedule.step
             && self.peer(target.id).map(PeerFsm::region) != Some(target)
@@ -455,12 +466,12 @@ impl Store {
         });
     }
 
-    /// The peer of a region is told to end its force leader.
+    /// Tells the region's peer to exit force leader.
     pub(crate) fn exit_force_leader(&mut self, region: RegionId, ctx: &mut Context) {
         self.with_peer(region, ctx, PeerFsm::exit_force_leader);
     }
 
-    /// The snapshot worker is done with a snapshot.
+    /// Reports to the sending peer whether its snapshot reached `to`.
     pub(crate) fn on_snapshot_sent(
         &mut self,
         region: RegionId,
@@ -476,6 +487,7 @@ impl Store {
         });
     }
 
+    /// Runs `f` on the raft client, and passes the resulting events on to the peers.
     pub(crate) fn on_connection(
         &mut self,
         ctx: &mut Context,
@@ -496,7 +508,7 @@ impl Store {
         self.on_connection(ctx, |client, ctx, out| client.on_answer(timer, answer, ctx, out));
     }
 
-    /// Starts a peer of a region that begins here.
+    /// Starts a peer of a new region, with an empty log.
     pub(crate) fn bootstrap_peer(
         &mut self,
         region: Arc<Region>,
@@ -508,7 +520,7 @@ impl Store {
         self.begin_peer(PeerStorage::bootstrapped(region), id, size_mib, cause, ctx);
     }
 
-    /// The same, on what is to be on its disk.
+    /// Starts an initialized peer on `storage`, and records its creation.
     fn begin_peer(
         &mut self,
         storage: PeerStorage,
@@ -522,13 +534,14 @@ impl Store {
         fsm.adopt_replication(self.replication.clone(), ctx);
         self.measured_mib = None;
         self.peers.insert(region, Box::new(fsm));
+
         ctx.checker.on_created(region, store, id);
         ctx.checker.on_epoch(region, store, id, epoch);
         let kind = EventKind::PeerCreated { region, peer: id, store };
         ctx.emit(kind, cause);
     }
 
-    /// Destroys a peer, and remembers that it was.
+    /// Destroys the region's peer, and leaves a tombstone.
     fn destroy(
         &mut self,
         region: RegionId,
@@ -539,33 +552,38 @@ impl Store {
         let Some(mut peer) = self.peers.remove(&region) else { return };
         self.measured_mib = None;
         peer.fail_requests(RequestOutcome::RegionNotFound, ctx);
+
         let (id, store) = (peer.id(), self.id());
-        let mut region_then = peer.region().clone();
+        let mut last_region = peer.region().clone();
         if !peer.is_initialized() {
-            // It knows no members yet. Noted as one, it does not come back under its id.
+            // The peer knows no members yet. Listing it as one in the tombstone prevents a message
+            // from recreating it under the same id.
             // TiKV: `store/peer.rs:destroy`.
             let itself = Peer { id, store, role: PeerRole::Learner };
-            Arc::make_mut(&mut region_then).peers.push(itself);
+            Arc::make_mut(&mut last_region).peers.push(itself);
         }
-        let tombstone = Tombstone { id, region: region_then, merged_into: None };
+        let tombstone = Tombstone { id, region: last_region, merged_into: None };
         self.tombstones.insert(region, tombstone);
+
         ctx.checker.on_destroyed(region, store, id);
         ctx.emit(EventKind::PeerDestroyed { region, peer: id, store, why }, cause);
     }
 
-    /// Empties an outbox: messages to the raft client, heartbeats to PD, and peers' ends.
+    /// Carries out everything in an outbox: PD heartbeats, Raft messages, destructions, splits and
+    /// merges.
     fn flush(&mut self, out: Outbox, ctx: &mut Context) {
         for heartbeat in out.heartbeats {
             if let Some(latency) = ctx.network.latency_to_pd(self.id()) {
                 ctx.schedule(latency, Scheduled::RegionHeartbeat(Box::new(heartbeat)));
             }
         }
+
         let mut events = Vec::new();
         for envelope in out.messages {
-            // The client may refuse a message at once. The peers hear of that below, when all is
-            // sent.
+            // The client may refuse a message at once. The peers are told last, after all sends.
             self.client.send(envelope, ctx, &mut events);
         }
+
         for (region, why, cause) in out.destroyed {
             self.destroy(region, why, cause, ctx);
         }
@@ -579,6 +597,7 @@ impl Store {
             self.measured_mib = None;
             self.create_split_off(split, ctx);
         }
+
         for merged in out.merged {
             self.destroy_merged(merged, ctx);
         }
@@ -588,12 +607,13 @@ impl Store {
         for source in out.merge_checks {
             self.check_merge(source, ctx);
         }
+
         if !events.is_empty() {
             self.on_client_events(events, ctx);
         }
     }
 
-    /// Tells the peers what the raft client could not do.
+    /// Handles the raft client's reports of dropped messages and unreachable or unknown stores.
     fn on_client_events(&mut self, events: Vec<ClientEvent>, ctx: &mut Context) {
         for event in events {
             match event {
@@ -612,8 +632,9 @@ impl Store {
 
     /// Tells the peers that a store cannot be reached. TiKV: `fsm/store.rs:on_store_unreachable`.
     fn on_store_unreachable(&mut self, target: StoreId, cause: EventId, ctx: &mut Context) {
+        // A broadcast is repeated only after the backoff, and only if the store was heard since.
         if let Some(last) = self.broadcast.get(&target) {
-            let heard_since = self.received.get(&target).is_some_and(|at| last < at);
+            let heard_since = self.received.get(&target).is_some_and(|received| received > last);
             if ctx.now.since(*last) < UNREACHABLE_BACKOFF || !heard_since {
                 return;
             }
@@ -621,6 +642,7 @@ impl Store {
         self.broadcast.insert(target, ctx.now);
         let store = self.id();
         ctx.emit(EventKind::UnreachableBroadcast { store, unreachable: target }, [cause]);
+
         let regions: Vec<(RegionId, Peer)> = self
             .peers
             .values()
@@ -639,13 +661,14 @@ impl Store {
         }
     }
 
-    /// A leader's digest for the fingerprint, with what the process keeps in memory.
+    /// Feeds the state of the process, the peers and the disk into the run's fingerprint.
     pub(crate) fn digest(&self, fold: &mut impl FnMut(u64)) {
         fold(self.id().0);
         let process = u64::from(self.waits_for_pd()) << 1 | u64::from(self.running);
         fold(process << 32 | self.incarnation);
         let disk = u64::from(self.disk_lost) << 63 | u64::from(self.unmounted) << 62;
         fold(disk | self.replaced_by.map_or(0, |store| store.0));
+
         for peer in self.peers() {
             fold(peer.region_id().0);
             peer.digest().into_iter().for_each(&mut *fold);

@@ -70,38 +70,43 @@ impl Store {
         }
     }
 
-    /// Whether stores can be taken off its peers' lists of members now.
-    pub(crate) fn check_remove_fail_stores(&self, asked: &RemoveFailStores) -> Result<(), Refusal> {
+    /// Checks that `tikv-ctl unsafe-recover remove-fail-stores` can run on this store's disk.
+    pub(crate) fn check_remove_fail_stores(
+        &self,
+        request: &RemoveFailStores,
+    ) -> Result<(), Refusal> {
         let refused = |fault| Err(Refusal::Disk { store: self.id(), fault });
         if self.is_running() {
             return refused(DiskFault::InUse);
         }
-        if asked.failed.contains(&self.id()) {
+        if request.failed.contains(&self.id()) {
             return refused(DiskFault::IsFailed);
         }
-        match asked.regions.iter().find(|region| !self.disk.contains_key(region)) {
+        match request.regions.iter().find(|region| !self.disk.contains_key(region)) {
             Some(region) => refused(DiskFault::NoRegion(*region)),
             None => Ok(()),
         }
     }
 
-    /// `tikv-ctl unsafe-recover remove-fail-stores`: the members on these stores are struck off the
-    /// list that each peer keeps, and the epoch stays. TiKV: `remove_failed_stores`.
+    /// `tikv-ctl unsafe-recover remove-fail-stores`: removes the members on the failed stores from
+    /// each peer's own member list, and keeps the epoch. TiKV: `remove_failed_stores`.
     ///
     /// Returns the Regions that have changed.
-    pub(crate) fn remove_fail_stores(&mut self, asked: &RemoveFailStores) -> Vec<RegionId> {
+    pub(crate) fn remove_fail_stores(&mut self, request: &RemoveFailStores) -> Vec<RegionId> {
         let mut changed = Vec::new();
         let is_named =
-            |region: &RegionId| asked.regions.is_empty() || asked.regions.contains(region);
+            |region: &RegionId| request.regions.is_empty() || request.regions.contains(region);
         let peers = self.disk.iter_mut().filter(|(region, _)| is_named(region));
         for (_, DiskPeer { storage, .. }) in peers {
             let before = storage.region.clone();
             remove_members(
                 Arc::make_mut(&mut storage.region),
-                &asked.failed,
-                asked.promote_learner,
+                &request.failed,
+                request.promote_learner,
             );
-            changed.extend((before != storage.region).then_some(before.id));
+            if storage.region != before {
+                changed.push(before.id);
+            }
         }
         changed
     }
@@ -117,7 +122,7 @@ impl Store {
 
 fn remove_members(region: &mut Region, failed: &[StoreId], promote_learner: bool) {
     region.peers.retain(|peer| !failed.contains(&peer.store));
-    // Only one that is left alone can know that nobody has more.
+    // Only a sole survivor is promoted: with others left, one of them could have a longer log.
     if let [only] = region.peers.as_mut_slice()
         && promote_learner
         && only.role == PeerRole::Learner

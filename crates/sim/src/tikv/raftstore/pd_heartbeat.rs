@@ -1,4 +1,4 @@
-//! What a leader reports to PD of its region, and when. TiKV: `peer.rs:heartbeat_pd`.
+//! The region heartbeat, by which a leader reports its region to PD. TiKV: `peer.rs:heartbeat_pd`.
 
 use super::peer::{Outbox, PEER_DOWN_MS, PeerFsm};
 use crate::base::ids::{PeerId, SECOND};
@@ -18,37 +18,42 @@ impl PeerFsm {
 
     /// Reports the region to PD. TiKV: `peer.rs:heartbeat_pd`.
     pub(super) fn heartbeat(&mut self, ctx: &mut Context, out: &mut Outbox) {
-        // Only a leader knows how its members are. PD's whole picture of a region comes from here.
+        // Only a leader knows the state of the members, so PD learns of a region only from it.
         if !self.is_leader() {
             return self.heard.clear();
         }
-        let (region, id, now) = (self.region().clone(), self.id, ctx.now);
-        let others = || region.peers.iter().copied().filter(|peer| peer.id != id);
+
+        let region = self.region().clone();
+        let now = ctx.now;
+        let own_id = self.id;
+        let others = || region.peers.iter().copied().filter(|peer| peer.id != own_id);
         let mut down_peers = Vec::new();
         for peer in others() {
             // A leader begins to count when it first looks, so after each election a dead member
             // counts as up for another ten minutes. TiKV: `peer.rs:check_peers`,
             // `collect_down_peers`.
             match self.heard.iter().find(|(id, _)| *id == peer.id) {
-                Some((_, at)) if PEER_DOWN_MS <= now.since(*at) => {
-                    down_peers.push((peer, now.since(*at) / SECOND));
+                Some((_, heard_at)) if now.since(*heard_at) >= PEER_DOWN_MS => {
+                    down_peers.push((peer, now.since(*heard_at) / SECOND));
                 }
                 Some(_) => {}
                 None => self.heard.push((peer.id, now)),
             }
         }
         self.down = down_peers.iter().map(|(peer, _)| peer.id).collect();
+
         let truncated = self.node.store().truncated_index;
-        // Pending: the entries that it needs next are cut from the log already. Only a snapshot
-        // helps. TiKV: `peer.rs:collect_pending_peers`.
+        // A pending peer needs entries that are already compacted, so only a snapshot helps it.
+        // TiKV: `peer.rs:collect_pending_peers`.
         let lacks_log = |peer: &Peer| {
             let progress = self.node.raft.prs().get(peer.id.0);
             progress.is_some_and(|progress| progress.matched < truncated)
         };
         let pending_peers: Vec<Peer> = others().filter(lacks_log).collect();
         self.pending = pending_peers.iter().map(|peer| peer.id).collect();
+
         let replication = self.region_replication();
-        let members = ctx.events.latest(Subject::Members(region.id));
+        let last_member_change = ctx.events.latest(Subject::Members(region.id));
         out.heartbeats.push(RegionHeartbeat {
             leader: self.me(),
             term: self.term(),
@@ -57,19 +62,20 @@ impl PeerFsm {
             approximate_size_mib: self.size_mib,
             approximate_keys: self.rows(),
             replication,
-            cause: members.max(self.cause),
+            cause: last_member_change.max(self.cause),
             region,
         });
     }
 
-    /// A member that needed a snapshot has caught up: PD waits for this.
+    /// Reports to PD at once if `from` was pending and has caught up: an operator may wait for it.
     /// TiKV: `peer.rs:any_new_peer_catch_up`.
     pub(super) fn note_catch_up(&mut self, from: PeerId, ctx: &mut Context, out: &mut Outbox) {
         if !self.is_leader() || !self.pending.contains(&from) {
             return;
         }
         let truncated = self.node.store().truncated_index;
-        if self.node.raft.prs().get(from.0).is_some_and(|p| truncated <= p.matched) {
+        let progress = self.node.raft.prs().get(from.0);
+        if progress.is_some_and(|progress| progress.matched >= truncated) {
             self.heartbeat(ctx, out);
         }
     }

@@ -1,8 +1,8 @@
 //! One peer: raft-rs's `RawNode` and what TiKV builds around it. TiKV: `peer.rs`, `fsm/peer.rs`.
 //!
-//! What goes in: messages, ticks, proposals. What comes out, by way of [`Outbox`]: messages to
-//! other peers, a heartbeat to PD, its own end. Applying the log is in `apply`, sleeping in
-//! `hibernate`, unsafe recovery in `force_leader` and `recovery`.
+//! A peer receives messages, ticks and proposals. It answers through an [`Outbox`]: messages to
+//! other peers, heartbeats to PD, and requests to its store. Applying the log is in `apply`,
+//! hibernation in `hibernate`, unsafe recovery in `force_leader` and `recovery`.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -45,15 +45,16 @@ pub const PD_HEARTBEAT_MS: u64 = MINUTE;
 pub const STALE_CHECK_MS: u64 = 5 * MINUTE;
 /// Silence after which a leader reports a member as down. TiKV: `max-peer-down-duration`.
 pub const PEER_DOWN_MS: u64 = 10 * MINUTE;
-/// Ticks between looks at the log's length. TiKV: `raft-log-gc-tick-interval` (3 s).
+/// Ticks between checks of the log's length. TiKV: `raft-log-gc-tick-interval` (3 s).
 const LOG_GC_TICKS: u64 = 3;
-/// Entries every member has, after which the log is cut. TiKV: `raft-log-gc-threshold`.
+/// The log is compacted once every member has this many entries. TiKV: `raft-log-gc-threshold`.
 const LOG_GC_THRESHOLD: u64 = 50;
 
 pub struct PeerFsm {
     pub(super) node: RawNode<PeerStorage>,
     pub(super) id: PeerId,
     pub(super) store: StoreId,
+    /// Identifies this instance, so that the timers of an earlier peer of the region are ignored.
     pub(super) serial: u64,
     /// Peers that sent a message before this peer knew them as members. TiKV: `peer_cache`.
     senders: Vec<Peer>,
@@ -70,30 +71,31 @@ pub struct PeerFsm {
     /// Since which stale check no message has come from a leader. TiKV: `leader_missing_time`.
     pub(super) leader_missed_since: Option<Millis>,
     pub(super) force_leader: Option<ForceLeader>,
+    /// The peer's part in an unsafe recovery plan.
     pub(super) work: Option<Work>,
     pub(super) merging: Merging,
-    /// Committed entries that wait for a slow disk, a held applier or a merge's source; and until
-    /// when at least.
+    /// Committed entries that wait for a slow disk, a held applier or a merge's source, each with
+    /// the earliest time at which it may be applied.
     pub(super) unapplied: VecDeque<(Millis, Entry)>,
     /// Whether applying an entry has ended the process.
     pub(super) apply_panicked: bool,
     pub(super) waiting: Waiting,
-    /// The region that a snapshot raft-rs has accepted stands for.
+    /// The region metadata that came with the latest snapshot, until raft-rs asks to restore it.
     incoming: Option<Arc<Region>>,
-    /// What was applied when a snapshot came that is on disk but not installed, because the store's
-    /// applier is held.
+    /// Set while a snapshot is on disk but not installed, because the store's applier is held: the
+    /// applied index before that snapshot.
     pub(super) applied_before_snapshot: Option<u64>,
     pub(super) size_mib: u64,
     /// Whether it has limited replication to followers with full disks.
     pub(super) throttles: bool,
     pub(super) replication: Replication,
-    /// The event that made the peer lead, or brought it about.
+    /// The event that made the peer lead, or else created it. Its events name this as their cause.
     pub(super) cause: Option<EventId>,
-    /// What made it propose the change of membership under way.
+    /// The cause of the pending change of members, split or merge.
     pub(super) change_cause: Option<EventId>,
 }
 
-/// What a peer wants of its store.
+/// A peer's output, which its store carries out afterwards.
 #[derive(Debug, Default)]
 pub(crate) struct Outbox {
     pub(crate) messages: Envelopes,
@@ -101,9 +103,9 @@ pub(crate) struct Outbox {
     pub(crate) destroyed: Vec<(RegionId, DestroyReason, Option<EventId>)>,
     pub(crate) split_questions: Vec<AskSplit>,
     pub(crate) splits: Vec<SplitOff>,
-    /// Sources that shall look at their targets.
+    /// Merge sources that have to check their targets.
     pub(crate) merge_checks: Vec<RegionId>,
-    /// Targets that wait for their sources.
+    /// Merge targets that wait for their sources to catch up.
     pub(crate) catch_ups: Vec<RegionId>,
     pub(crate) merged: Vec<Merged>,
 }
@@ -138,6 +140,7 @@ impl PeerFsm {
         };
         let node = RawNode::new(&config, storage, &Logger::root(Discard, slog::o!()))
             .expect("the configuration is valid");
+
         let mut peer = PeerFsm {
             node,
             id,
@@ -167,7 +170,8 @@ impl PeerFsm {
             change_cause: None,
         };
         peer.draw_election_timeout(ctx);
-        // Nobody else has a vote: it need not wait for an election timeout. TiKV: `peer.rs:new`.
+
+        // A sole member need not wait for an election timeout. TiKV: `peer.rs:new`.
         if let [only] = peer.region().peers[..]
             && only.id == id
         {
@@ -177,6 +181,8 @@ impl PeerFsm {
         if peer.merge_state().is_some() {
             peer.arm_merge_check(ctx);
         }
+
+        // Random offsets keep the peers of a store from ticking at the same instant.
         let phase = ctx.prng.between(1, TICK_MS);
         peer.tick_armed = true;
         ctx.schedule(phase, Scheduled::PeerTick(peer.timer()));
@@ -185,7 +191,7 @@ impl PeerFsm {
         peer
     }
 
-    /// Itself, in the role its region as applied gives it.
+    /// This peer, with its role in the applied region; a learner if the region does not list it.
     pub(crate) fn me(&self) -> Peer {
         let learner = Peer { id: self.id, store: self.store, role: PeerRole::Learner };
         self.region().peer(self.id).unwrap_or(learner)
@@ -195,7 +201,7 @@ impl PeerFsm {
         Timer { store: self.store, region: self.region_id(), serial: self.serial }
     }
 
-    /// Whether the hard state, log position and role are the same: the digest of a peer.
+    /// The peer's hard state, log position, epoch and role, for the run's fingerprint.
     pub(super) fn digest(&self) -> [u64; 10] {
         [
             self.id.0,
@@ -211,8 +217,9 @@ impl PeerFsm {
         ]
     }
 
-    /// Runs `f` on raft-rs's node, then draws a new election timeout if `f` changed what resets
-    /// it there: raft-rs draws from the machine's entropy, a run only from its seed.
+    /// Runs `f` on the raft-rs node, and keeps the election timeout deterministic. raft-rs draws a
+    /// new one from the machine's entropy when term, role or leader change; this replaces it with
+    /// one drawn from the run's seed.
     pub(super) fn drive<R>(
         &mut self,
         ctx: &mut Context,
@@ -250,7 +257,7 @@ impl PeerFsm {
         }
     }
 
-    /// Keeps the raft-base-tick going, from sleep if need be.
+    /// Schedules the next Raft tick, unless one is pending.
     pub(super) fn arm_tick(&mut self, ctx: &mut Context) {
         if !self.tick_armed {
             self.tick_armed = true;
@@ -273,9 +280,11 @@ impl PeerFsm {
             return;
         }
         if self.is_applying_snapshot() {
+            // The missed ticks are discarded: the peer must not campaign yet.
             self.hibernation.take_missing_ticks();
             return self.arm_tick(ctx);
         }
+
         // Force leader counts in ticks, and has to look at the votes before raft-rs ends the
         // election.
         self.check_force_leader(ctx, out);
@@ -301,7 +310,7 @@ impl PeerFsm {
         }
     }
 
-    /// A message of another peer of this region. TiKV: `fsm/peer.rs:on_raft_message`.
+    /// Handles a message from another peer of the region. TiKV: `fsm/peer.rs:on_raft_message`.
     pub(super) fn on_message(
         &mut self,
         envelope: Box<Envelope>,
@@ -314,6 +323,7 @@ impl PeerFsm {
         }
         // Any message shows that the sender is alive, and where to answer it.
         self.remember(from, ctx.now);
+
         match envelope.body {
             Body::Raft(message) => self.on_raft(message, ctx),
             Body::Snapshot(message, region, size_mib) => {
@@ -332,6 +342,7 @@ impl PeerFsm {
         self.note_catch_up(from.id, ctx, out);
     }
 
+    /// Passes a Raft message to raft-rs, or crashes the store where raft-rs would panic.
     fn on_raft(&mut self, message: Message, ctx: &mut Context) {
         if let Some(contradiction) = self.contradiction(&message) {
             return self.panic(&contradiction, ctx);
@@ -342,6 +353,7 @@ impl PeerFsm {
         if is_timeout_now && self.is_applying_snapshot() {
             return;
         }
+
         self.wake_for(&message, ctx);
         if self.is_leader() || self.leader_id() == Some(PeerId(message.from)) {
             self.leader_missed_since = None;
@@ -351,7 +363,7 @@ impl PeerFsm {
         drop(accepted);
     }
 
-    /// Ends the store's process with an error of raft-rs, which names the log in question.
+    /// Crashes the store's process with a raft-rs panic, which names the peer and the region.
     pub(crate) fn panic(&self, error: &str, ctx: &mut Context) {
         let (id, region) = (self.id, self.region_id());
         self.end_process(format!("{error}, raft_id: {id}, region_id: {region}"), ctx);
@@ -384,13 +396,13 @@ impl PeerFsm {
             MessageType::MsgAppend => {
                 let log = &self.node.raft.raft_log;
                 let committed = log.committed;
-                let same = |index, term| log.term(index).is_ok_and(|known| known == term);
+                let log_matches = |index, term| log.term(index).is_ok_and(|known| known == term);
                 let conflict = message.get_entries().iter().find(|entry| {
-                    self.first_index() <= entry.index
-                        && entry.index <= committed
-                        && !same(entry.index, entry.term)
+                    (self.first_index()..=committed).contains(&entry.index)
+                        && !log_matches(entry.index, entry.term)
                 })?;
-                same(message.index, message.log_term).then(|| {
+                // raft-rs looks at the entries only if the one before them matches.
+                log_matches(message.index, message.log_term).then(|| {
                     format!("entry {} conflict with committed entry {committed}", conflict.index)
                 })
             }
@@ -398,58 +410,63 @@ impl PeerFsm {
         }
     }
 
+    /// Notes when a leader last heard from `from`, and the store of a sender that is no member yet.
     fn remember(&mut self, from: Peer, now: Millis) {
         if self.is_leader() {
             match self.heard.iter_mut().find(|(id, _)| *id == from.id) {
-                Some((_, at)) => *at = now,
+                Some((_, heard_at)) => *heard_at = now,
                 None => self.heard.push((from.id, now)),
             }
         }
-        let known = self.region().peer(from.id).is_some();
-        if !known && !self.senders.iter().any(|sender| sender.id == from.id) {
+        let is_member = self.region().peer(from.id).is_some();
+        if !is_member && !self.senders.iter().any(|sender| sender.id == from.id) {
             self.senders.push(from);
         }
     }
 
-    /// Cuts the log where every member has it. TiKV: `fsm/peer.rs:on_raft_gc_log_tick`.
+    /// Proposes a log compaction if one is due. TiKV: `fsm/peer.rs:on_raft_gc_log_tick`.
     fn maybe_compact_log(&mut self, ctx: &mut Context) {
         let is_due = self.ticks.is_multiple_of(LOG_GC_TICKS) && self.merge_state().is_none();
         if !self.is_leader() || !is_due {
             return;
         }
         self.cancel_outdated_snapshots(ctx);
+
         let first = self.first_index();
         let replicated =
             self.node.raft.prs().iter().map(|(_, progress)| progress.matched).min().unwrap_or(0);
         let applied = self.applied_index();
-        // Normally only what all members have is cut, so that none needs a snapshot. One that stays
-        // away must not keep the log for ever: past the limit half of it goes, and the member gets
-        // a snapshot when it returns.
-        let upto = if first + ctx.raft_log_gc_count_limit <= applied {
+        // Normally only entries that all members have are compacted, so that none needs a snapshot.
+        // An absent member must not keep the log for ever: past the limit half of the log goes,
+        // and the member gets a snapshot when it returns.
+        let first_kept = if applied >= first + ctx.raft_log_gc_count_limit {
             replicated.max(first + (applied - first) / 2)
-        } else if first + LOG_GC_THRESHOLD <= replicated {
+        } else if replicated >= first + LOG_GC_THRESHOLD {
             replicated.min(applied)
         } else {
             return;
         };
-        self.propose_compaction(upto - 1, ctx);
+        self.propose_compaction(first_kept - 1, ctx);
     }
 
-    /// From 8.5.2 to 8.5.4 a look at the log's length also cancels snapshots that are older than
-    /// what the other members have, although the log still reaches back to them. A member that is
-    /// behind the log does not count, and a new one, which has nothing, keeps them all
-    /// (tikv#18872). The member gets the next one, which has the same end if clients go on writing.
+    /// From 8.5.2 to 8.5.4 the log GC tick cancels snapshots that are older than the other members'
+    /// logs, although the leader's log still reaches back to them (tikv#18872). While clients go on
+    /// writing, the next snapshot is canceled in the same way.
     fn cancel_outdated_snapshots(&mut self, ctx: &mut Context) {
+        // A member that is behind the compacted log does not count. A new member, at index 0, does,
+        // and so protects every snapshot.
         let truncated = self.first_index() - 1;
+        let counts = |matched: &u64| *matched == 0 || *matched >= truncated;
         let members = self.node.raft.prs().iter();
-        let counts = |matched: &u64| *matched == 0 || truncated <= *matched;
-        let others = members.map(|(_, progress)| progress.matched).filter(counts).min();
-        let reached = others.unwrap_or(0).min(self.applied_index() + 1);
+        let min_matched = members.map(|(_, progress)| progress.matched).filter(counts).min();
+        let replicated = min_matched.unwrap_or(0).min(self.applied_index() + 1);
+
         let region = self.region().clone();
         for peer in &region.peers {
             let progress = self.node.raft.prs().get(peer.id.0);
-            let making = progress.map_or(0, |progress| progress.pending_snapshot);
-            if making == 0 || reached <= making + 1 || ctx.knobs.is(SnapshotCancel::WhenLogIsCut) {
+            let snapshot_index = progress.map_or(0, |progress| progress.pending_snapshot);
+            let is_outdated = snapshot_index != 0 && snapshot_index + 1 < replicated;
+            if !is_outdated || ctx.knobs.is(SnapshotCancel::WhenLogIsCut) {
                 continue;
             }
             ctx.queue.cancel_snapshot(region.id, peer.id);
@@ -461,7 +478,7 @@ impl PeerFsm {
         }
     }
 
-    /// Cuts the log behind what is applied, also where a member still lacks entries.
+    /// Compacts the log up to the applied index, even if a member still lacks entries.
     pub(crate) fn compact_log(&mut self, ctx: &mut Context, out: &mut Outbox) {
         self.wake(ctx);
         self.propose_compaction(self.applied_index(), ctx);
@@ -470,13 +487,13 @@ impl PeerFsm {
 
     fn propose_compaction(&mut self, index: u64, ctx: &mut Context) {
         let bytes = Proposal::CompactLog(index).encode();
-        // A leader that cannot take a proposal now looks again three seconds later.
+        // If the proposal is dropped, the next log GC tick tries again.
         let _ = self.drive(ctx, |node| node.propose(Vec::new(), bytes));
     }
 
-    /// Does what raft-rs asks for. raft-rs has no IO of its own: it hands out a `Ready` with
-    /// messages to send, entries to write and entries to apply, and counts on each once it is told
-    /// that it is done. TiKV: `peer.rs:handle_raft_ready_append`, `on_persist_ready`.
+    /// Processes raft-rs's output. raft-rs has no IO of its own: it hands out a `Ready` with
+    /// messages to send, entries to write and entries to apply, and has to be told when each is
+    /// done. TiKV: `peer.rs:handle_raft_ready_append`, `on_persist_ready`.
     pub(super) fn handle_ready(&mut self, ctx: &mut Context, out: &mut Outbox) {
         self.throttle_full_followers(&ctx.disks);
         while self.node.has_ready() {
@@ -485,6 +502,7 @@ impl PeerFsm {
             // Only a leader has messages here. New entries go to the followers while the leader
             // still writes them: its own disk is one vote of the quorum like any other.
             self.send_messages(ready.take_messages(), out);
+
             // A snapshot replaces the peer's data and its log, and with them the merge and the
             // committed entries that were still to be applied. It brings the region's members
             // along.
@@ -498,19 +516,21 @@ impl PeerFsm {
                 self.unapplied.clear();
                 self.assign_commit_groups(ctx);
             }
-            let snapshot = Some(ready.snapshot().get_metadata().index).filter(|index| 0 < *index);
+            let snapshot_index = ready.snapshot().get_metadata().index;
+
             // The entries and the hard state (term, vote, commit index) are written before any
             // answer leaves. A peer that forgot its vote in a restart could vote twice in one term.
             self.node.mut_store().append(ready.entries());
-            let takes = ctx.machines.disk_ms(self.store);
-            if 0 < takes && !ready.entries().is_empty() {
-                ctx.meters.time(Timing::Append(self.store), takes);
+            let disk_ms = ctx.machines.disk_ms(self.store);
+            if disk_ms > 0 && !ready.entries().is_empty() {
+                ctx.meters.time(Timing::Append(self.store), disk_ms);
             }
             if let Some(hard_state) = ready.hs() {
                 let before = self.node.store().hard_state.commit;
                 ctx.checker.on_commit(self.region_id(), self.store, before, hard_state.commit);
                 self.node.mut_store().hard_state = hard_state.clone();
             }
+
             // Committed entries are those that a quorum has written. They are taken here and
             // applied last.
             let mut committed = ready.take_committed_entries();
@@ -526,29 +546,29 @@ impl PeerFsm {
                 self.node.mut_store().hard_state.commit = commit;
             }
             committed.extend(light.take_committed_entries());
+
             // Before anything is applied: a new leader answers for the region from here on, and a
             // deposed one fails its clients. TiKV: `peer.rs:on_role_changed`.
             if was_leader != self.is_leader() {
                 self.on_role_changed(ctx, out);
             }
-            if let Some(index) = snapshot.filter(|_| self.applied_before_snapshot.is_none()) {
-                self.on_snapshot_installed(index, ctx);
+            if snapshot_index > 0 && !self.is_applying_snapshot() {
+                self.on_snapshot_installed(snapshot_index, ctx);
             }
             self.apply(committed, ctx, out);
             self.answer_reads(ctx);
         }
     }
 
-    /// Sends what may leave only once the log is written: at once, or after the time that a slow
-    /// disk takes.
+    /// Sends messages that must wait for the log write: at once, or after a slow disk's delay.
     fn send_after_persist(&mut self, messages: Vec<Message>, ctx: &mut Context, out: &mut Outbox) {
-        let takes = ctx.machines.disk_ms(self.store);
-        if takes == 0 || messages.is_empty() {
+        let disk_ms = ctx.machines.disk_ms(self.store);
+        if disk_ms == 0 || messages.is_empty() {
             return self.send_messages(messages, out);
         }
-        let mut written = Outbox::default();
-        self.send_messages(messages, &mut written);
-        ctx.schedule(takes, Scheduled::Written(self.timer(), written.messages));
+        let mut delayed = Outbox::default();
+        self.send_messages(messages, &mut delayed);
+        ctx.schedule(disk_ms, Scheduled::Written(self.timer(), delayed.messages));
     }
 
     /// The applier has installed the snapshot: the peer has its data and members. TiKV:
@@ -564,17 +584,19 @@ impl PeerFsm {
     fn on_role_changed(&mut self, ctx: &mut Context, out: &mut Outbox) {
         self.hibernation.was_leader = self.is_leader();
         let (region, peer, store, term) = (self.region_id(), self.id, self.store, self.term());
-        let earlier = ctx.events.latest(Subject::Leader(region));
+        let last_leader_event = ctx.events.latest(Subject::Leader(region));
         if self.is_leader() {
             // What the last leader knew of silent and lagging members is not passed on, so a dead
             // member counts as down only ten minutes after this election.
             self.heard.clear();
             self.down.clear();
             self.pending.clear();
+
             let kind = EventKind::BecameLeader { region, peer: self.me(), term };
             // The first leader of a new region leads because of what made the region.
-            let cause = ctx.emit(kind, earlier.or(self.cause));
+            let cause = ctx.emit(kind, last_leader_event.or(self.cause));
             self.cause = Some(cause);
+
             let forced = self.force_leader.is_some();
             let log = self.node.store();
             ctx.checker.on_leader(
@@ -582,17 +604,18 @@ impl PeerFsm {
                 term,
                 peer,
                 self.last_index(),
-                |i| log.term_at(i),
+                |index| log.term_at(index),
                 forced,
             );
             ctx.report_losses(region, cause);
+
             self.wake(ctx);
             // PD learns of a new leader only from the leader itself, so it does not wait for the
             // tick.
             self.heartbeat(ctx, out);
         } else {
             let kind = EventKind::SteppedDown { region, peer, store, term };
-            self.cause = Some(ctx.emit(kind, earlier));
+            self.cause = Some(ctx.emit(kind, last_leader_event));
             self.on_force_leader_deposed();
             // Another leader decides now whether the writes that are under way are ever committed.
             self.fail_requests(RequestOutcome::StaleCommand, ctx);
@@ -600,8 +623,8 @@ impl PeerFsm {
         }
     }
 
-    /// Addresses raft-rs's messages, sorted by receiver: raft-rs broadcasts in the order of a hash
-    /// map, which differs between 32 and 64 bits; the order on one link stays as it was.
+    /// Puts raft-rs's messages into the outbox, stably sorted by receiver: raft-rs broadcasts in
+    /// the order of a hash map, which differs between 32-bit and 64-bit targets.
     fn send_messages(&mut self, mut messages: Vec<Message>, out: &mut Outbox) {
         messages.sort_by_key(|message| message.to);
         for message in messages {
@@ -616,6 +639,8 @@ impl PeerFsm {
         }
     }
 
+    /// Puts a message into the outbox. One that may create its receiver carries the region's range,
+    /// so that the receiving store can check for overlaps.
     pub(super) fn send(&self, to: Peer, body: Body, out: &mut Outbox) {
         let may_create = self.is_initialized() && is_initial(&body);
         out.messages.push(Box::new(Envelope {
@@ -630,12 +655,13 @@ impl PeerFsm {
         }));
     }
 
+    /// Looks up a peer among the members, or else among the senders of earlier messages.
     pub(super) fn find(&self, id: PeerId) -> Option<Peer> {
         let sender = || self.senders.iter().copied().find(|sender| sender.id == id);
         self.region().peer(id).or_else(sender)
     }
 
-    /// Messages to this member are being dropped.
+    /// Tells raft-rs that a message to `to` was dropped; `snapshot` says whether it was a snapshot.
     pub(super) fn on_undelivered(
         &mut self,
         to: PeerId,
@@ -650,7 +676,7 @@ impl PeerFsm {
         self.handle_ready(ctx, out);
     }
 
-    /// The snapshot worker has delivered a snapshot to this member, or has not.
+    /// Tells raft-rs whether its snapshot reached `to`.
     pub(super) fn on_snapshot_sent(
         &mut self,
         to: PeerId,
@@ -658,15 +684,13 @@ impl PeerFsm {
         ctx: &mut Context,
         out: &mut Outbox,
     ) {
-        let status = match delivered {
-            true => raft::SnapshotStatus::Finish,
-            false => raft::SnapshotStatus::Failure,
-        };
+        let status =
+            if delivered { raft::SnapshotStatus::Finish } else { raft::SnapshotStatus::Failure };
         self.drive(ctx, |node| node.report_snapshot(to.0, status));
         self.handle_ready(ctx, out);
     }
 
-    /// What stays when the process ends.
+    /// The peer's persistent state, which outlives the process.
     pub(super) fn into_storage(mut self) -> PeerStorage {
         let region = self.region_id();
         std::mem::replace(self.node.mut_store(), PeerStorage::uninitialized(region))

@@ -53,11 +53,11 @@ impl Split {
     }
 
     fn decode(bytes: &[u8]) -> Split {
-        let mut from = Reader::of(bytes);
-        let epoch = from.epoch();
-        let parts = from.list(|from| {
-            let (key, region) = (from.key(), RegionId(from.number()));
-            let peers = from.list(|from| PeerId(from.number()));
+        let mut reader = Reader::of(bytes);
+        let epoch = reader.epoch();
+        let parts = reader.list(|reader| {
+            let (key, region) = (reader.key(), RegionId(reader.number()));
+            let peers = reader.list(|reader| PeerId(reader.number()));
             (key, SplitId { region, peers })
         });
         Split { epoch, parts }
@@ -67,6 +67,9 @@ impl Split {
 const WRITE: u8 = b'w';
 const COMPACT_LOG: u8 = b'c';
 const SPLIT: u8 = b's';
+
+/// The length of an encoded [`PeerChange`]: one byte for its kind, the peer id and the store id.
+const CHANGE_BYTES: usize = 1 + 8 + 8;
 
 /// Whether a log entry holds a client's write.
 pub(crate) fn is_write(entry: &raft::eraftpb::Entry) -> bool {
@@ -102,7 +105,7 @@ impl Proposal {
         bytes.first().is_some_and(|kind| KINDS.contains(kind))
     }
 
-    /// Whether an entry of these bytes is of no matter to the region itself.
+    /// Whether an entry of these bytes is a write or empty, as opposed to an admin command.
     pub(crate) fn is_data(bytes: &[u8]) -> bool {
         bytes.first().is_none_or(|kind| *kind == WRITE)
     }
@@ -135,10 +138,10 @@ impl Proposal {
     }
 }
 
-/// The bytes of a list of changes, for the context of a conf change entry. It is void if the region
-/// has another `conf_ver` when it is applied. TiKV: `util.rs:admin_cmd_epoch_lookup`.
+/// Encodes changes as the context of a conf change entry, which is skipped if the region has
+/// another `conf_ver` when it is applied. TiKV: `util.rs:admin_cmd_epoch_lookup`.
 pub(crate) fn encode_changes(conf_ver: u64, changes: &[PeerChange]) -> Vec<u8> {
-    let mut bytes = Vec::with_capacity(8 + changes.len() * 17);
+    let mut bytes = Vec::with_capacity(8 + changes.len() * CHANGE_BYTES);
     bytes.extend(conf_ver.to_le_bytes());
     for change in changes {
         bytes.push(match change {
@@ -152,13 +155,14 @@ pub(crate) fn encode_changes(conf_ver: u64, changes: &[PeerChange]) -> Vec<u8> {
     bytes
 }
 
-/// The conf_ver and the changes these bytes stand for.
+/// The inverse of [`encode_changes`]: the `conf_ver` and the changes.
 pub(crate) fn decode_changes(bytes: &[u8]) -> (u64, Vec<PeerChange>) {
     let number =
         |bytes: &[u8]| u64::from_le_bytes(bytes.try_into().expect("a number has eight bytes"));
     let (conf_ver, bytes) = bytes.split_at(8);
     let decode = |change: &[u8]| {
-        let (id, store) = (PeerId(number(&change[1..9])), StoreId(number(&change[9..17])));
+        let id = PeerId(number(&change[1..9]));
+        let store = StoreId(number(&change[9..17]));
         match change[0] {
             0 => PeerChange::AddVoter(Peer { id, store, role: PeerRole::Voter }),
             1 => PeerChange::AddLearner(Peer { id, store, role: PeerRole::Learner }),
@@ -166,7 +170,7 @@ pub(crate) fn decode_changes(bytes: &[u8]) -> (u64, Vec<PeerChange>) {
             other => panic!("no change has the kind {other}"),
         }
     };
-    (number(conf_ver), bytes.chunks_exact(17).map(decode).collect())
+    (number(conf_ver), bytes.chunks_exact(CHANGE_BYTES).map(decode).collect())
 }
 
 /// The changes in raft-rs's form. One change is simple; several go through a joint configuration
@@ -183,9 +187,11 @@ pub(crate) fn conf_change(changes: &[PeerChange]) -> ConfChangeV2 {
         single
     };
     let mut conf_change = ConfChangeV2::default();
-    // Pushed one by one: what the list is differs between raft-rs's two codecs.
-    changes.iter().for_each(|change| conf_change.mut_changes().push(single(change)));
-    if 1 < changes.len() {
+    // Pushed one by one, because the list's type differs between raft-rs's two protobuf codecs.
+    for change in changes {
+        conf_change.mut_changes().push(single(change));
+    }
+    if changes.len() > 1 {
         conf_change.set_transition(ConfChangeTransition::Explicit);
     }
     conf_change

@@ -1,10 +1,10 @@
-//! How splits and merges turn regions into others. TiKV: `fsm/apply.rs:exec_batch_split`.
+//! How a split divides a region's range. TiKV: `fsm/apply.rs:exec_batch_split`.
 
 use super::proposal::Split;
 use crate::base::region::{Key, Peer, Region};
 
-/// The regions after a split: what is left of the old one, which keeps the last range
-/// (`right-derive-when-split`), and the new ones by range. All have its members' stores and roles.
+/// The regions after a split: the old one, which keeps the last range (`right-derive-when-split`),
+/// and the new ones in key order. All have their peers on the same stores, in the same roles.
 ///
 /// The version grows by the number of new regions, and all begin with that epoch. `None` where the
 /// keys do not ascend strictly inside the region.
@@ -29,14 +29,17 @@ pub(super) fn split(region: &Region, split: &Split) -> Option<(Region, Vec<Regio
     Some((derived, new))
 }
 
+/// Whether there are split keys, and they ascend strictly inside the region.
 pub(super) fn can_split_at(region: &Region, keys: &[Key]) -> bool {
-    let mut after = &region.start;
+    let mut previous = &region.start;
+    for key in keys {
+        let is_inside = key > previous && (region.end.is_empty() || *key < region.end);
+        if !is_inside {
+            return false;
+        }
+        previous = key;
+    }
     !keys.is_empty()
-        && keys.iter().all(|key| {
-            let is_inside = after < key && (region.end.is_empty() || *key < region.end);
-            after = key;
-            is_inside
-        })
 }
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! What others may read of a peer.
+//! Accessors for a peer's state, for the rest of the simulation and for its viewers.
 
 use std::sync::Arc;
 
@@ -81,7 +81,8 @@ impl PeerFsm {
         self.node.raft.state == StateRole::Leader
     }
 
-    /// Whether it leads and answers: it has applied an entry of its own term, and is in no merge.
+    /// Whether the peer leads and can answer clients: it has applied an entry of its own term, and
+    /// no split or merge is under way.
     /// TiKV: `peer.rs:ready_to_handle_read`.
     pub fn serves(&self) -> bool {
         let log = self.node.store();
@@ -90,8 +91,8 @@ impl PeerFsm {
         self.is_leader() && is_current && is_settled
     }
 
-    /// Whether a split or a step of a merge is in the log, and has yet to be applied here: others
-    /// may serve its keys already. TiKV: `peer.rs:{is_splitting, is_merging}`.
+    /// Whether the log holds an unapplied split or merge step. Other regions may then already
+    /// serve this one's keys. TiKV: `peer.rs:{is_splitting, is_merging}`.
     pub(super) fn awaits_new_version(&self) -> bool {
         let log = self.node.store();
         log.applied < self.last_index()
@@ -150,7 +151,7 @@ impl PeerFsm {
         self.node.store().is_initialized()
     }
 
-    /// Whether raft-rs counts votes by the members that the region has, in the roles they have.
+    /// Whether raft-rs's configuration has the same members and roles as the applied region.
     pub(crate) fn counts_votes_by_its_region(&self) -> bool {
         let mut raft = self.node.raft.prs().conf().to_conf_state();
         for ids in [
@@ -164,7 +165,7 @@ impl PeerFsm {
         conf_state(self.region()) == ConfState { auto_leave: false, ..raft }
     }
 
-    /// Puts another region in the place of what was applied, as nothing in the program would.
+    /// Overwrites the applied region, which only a test may do.
     #[cfg(test)]
     pub(crate) fn plant_region(&mut self, region: Arc<Region>) {
         self.node.mut_store().region = region;
@@ -184,12 +185,12 @@ impl PeerFsm {
         self.node.store().rows.total()
     }
 
-    /// Those of one table.
+    /// The same for one table.
     pub fn rows_of(&self, table: TableId) -> u64 {
         self.node.store().rows.of(table)
     }
 
-    /// The table's rows were deleted, past Raft.
+    /// Deletes the table's rows directly, bypassing Raft.
     pub(super) fn forget_rows(&mut self, table: TableId) {
         self.node.mut_store().rows.forget(table);
     }
@@ -199,7 +200,7 @@ impl PeerFsm {
         if !self.is_leader() {
             return Vec::new();
         }
-        let mut all: Vec<PeerProgress> = self
+        let mut members: Vec<PeerProgress> = self
             .node
             .raft
             .prs()
@@ -217,7 +218,7 @@ impl PeerFsm {
                 paused: progress.is_paused(),
             })
             .collect();
-        all.order_by_key(|progress| progress.peer);
-        all
+        members.order_by_key(|progress| progress.peer);
+        members
     }
 }

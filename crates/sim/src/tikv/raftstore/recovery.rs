@@ -2,7 +2,7 @@
 //! applied, and reports. TiKV: `unsafe_recovery.rs`, `worker/pd.rs`.
 //!
 //! TiKV counts references to a "syncer" to know when all peers are done. Here the store keeps the
-//! set of regions that are not.
+//! set of regions whose peers are still busy.
 
 use crate::base::sorted::SortedSet;
 
@@ -37,16 +37,17 @@ enum PlanPhase {
     EnterForceLeader,
     /// Peers are being created, destroyed and demoted.
     Execute,
-    /// Everything there is to apply is being applied; afterwards force leaders may have to go.
+    /// Peers apply their outstanding entries; afterwards force leaders may have to exit.
     WaitApply { exit_force_leader: bool },
 }
 
 /// What a peer has to do for a plan. TiKV: `UnsafeRecoveryState`.
 #[derive(Clone, Debug)]
 pub(super) enum Work {
-    /// Demote these; done when `target` is applied.
+    /// A conf change is in flight, and done when index `target` is applied. With `after_exit` it
+    /// leaves an older joint state, and `failed` are demoted next; otherwise it is the demotion.
     Demote { failed: Vec<Peer>, target: u64, after_exit: bool },
-    /// Apply up to here.
+    /// The peer has to apply its log up to index `target`.
     WaitApply { target: u64 },
     /// The demotion could not be proposed: the force leader is kept for the next try.
     Failed,
@@ -55,30 +56,35 @@ pub(super) enum Work {
 }
 
 impl Store {
-    /// PD's plan has arrived with the answer to a store heartbeat.
+    /// Starts executing PD's plan, which arrived with the response to a store heartbeat.
     pub(crate) fn on_plan(
         &mut self,
         plan: RecoveryPlan,
         cause: Option<EventId>,
         ctx: &mut Context,
     ) {
-        // A peer that works for an earlier plan refuses the new one, unless that was aborted. One
-        // that only waits to be force leader starts anew.
-        let stands =
+        // An earlier plan blocks the new one, unless it was aborted or only enters force leaders.
+        let blocks =
             |old: &PlanExecution| !old.aborted && !matches!(old.phase, PlanPhase::EnterForceLeader);
-        if self.plan.as_ref().is_some_and(stands) {
+        if self.plan.as_ref().is_some_and(blocks) {
             return;
         }
         for peer in self.peers.values_mut().filter(|peer| peer.is_working()) {
             peer.work = None;
         }
-        let (step, since) = (plan.step, ctx.now);
+
         let phase = match plan.force_leader {
             Some(_) => PlanPhase::EnterForceLeader,
             None => PlanPhase::Execute,
         };
-        let pending = SortedSet::new();
-        self.plan = Some(PlanExecution { step, phase, pending, since, aborted: false });
+        self.plan = Some(PlanExecution {
+            step: plan.step,
+            phase,
+            pending: SortedSet::new(),
+            since: ctx.now,
+            aborted: false,
+        });
+
         let mut out = Outbox::default();
         // A plan with force leaders has nothing else. Any other plan also ends force leader on all
         // peers, when it is done. TiKV: `worker/pd.rs:handle_store_heartbeat`.
@@ -100,6 +106,7 @@ impl Store {
         self.check_plan(ctx);
     }
 
+    /// Starts the plan's creations, destructions and demotions. Returns the regions to wait for.
     fn execute(
         &mut self,
         plan: &RecoveryPlan,
@@ -121,6 +128,7 @@ impl Store {
         SortedSet::from_iter(plan.demotes.iter().map(|demote| demote.region))
     }
 
+    /// Creates an empty region for a key range that has lost all its replicas.
     fn create_region(
         &mut self,
         region: &Region,
@@ -134,7 +142,11 @@ impl Store {
             peer.is_initialized()
                 && (peer.region_id() == region.id || peer.region().overlaps(region))
         });
-        let Some(me) = region.peer_on(self.id()).filter(|_| !overlapping) else { return };
+        if overlapping {
+            return;
+        }
+        let Some(me) = region.peer_on(self.id()) else { return };
+
         let region = std::sync::Arc::new(region.clone());
         let cause = ctx.emit(EventKind::EmptyRegionCreated(region.clone()), cause);
         ctx.client_stats.lose_range(&region);
@@ -144,7 +156,7 @@ impl Store {
         }
     }
 
-    /// Goes on with the plan when the peers are done with its phase.
+    /// Advances the plan through every phase for which no peer is busy any more.
     /// TiKV: `unsafe_recovery.rs:start_unsafe_recovery_report`.
     pub(super) fn check_plan(&mut self, ctx: &mut Context) {
         while let Some(execution) = &mut self.plan {
@@ -163,6 +175,7 @@ impl Store {
                 self.plan = None;
                 return;
             }
+
             // Each phase ends when the last peer is done. A report is due only when everything
             // committed is applied, so that PD compares what the peers really have.
             match phase {
@@ -175,6 +188,7 @@ impl Store {
         }
     }
 
+    /// Enters the last phase, in which every peer applies its outstanding entries.
     fn wait_apply(&mut self, exit_force_leader: bool, now: Millis) {
         for peer in self.peers.values_mut() {
             peer.start_wait_apply();
@@ -188,6 +202,7 @@ impl Store {
         }
     }
 
+    /// Ends the plan, exits the force leaders if asked to, and sends PD the store's report.
     fn finish_plan(&mut self, exit_force_leader: bool, ctx: &mut Context) {
         let Some(execution) = self.plan.take() else { return };
         let mut out = Outbox::default();
@@ -202,6 +217,7 @@ impl Store {
             }
         }
         self.flush(out, ctx);
+
         // The report goes with a store heartbeat of its own, at once.
         let peer_reports = self.peers().map(|peer| peer.report()).collect();
         let report = StoreReport { step: execution.step, peer_reports };
@@ -215,8 +231,8 @@ impl Store {
         }
     }
 
-    /// Aborts the plan if it has kept this region's peer busy for more than a minute; looked at by
-    /// the stale check. TiKV: `unsafe_recovery.rs:check_timeout`.
+    /// Aborts the plan if this region's peer has kept it waiting for a minute. The stale check
+    /// calls this. TiKV: `unsafe_recovery.rs:check_timeout`.
     pub(super) fn expire_plan(&mut self, region: RegionId, now: Millis) {
         let Some(execution) = &mut self.plan else { return };
         let busy = self
@@ -232,7 +248,8 @@ impl Store {
     /// Sends PD a store heartbeat; with a report it is an extra one, for unsafe recovery only.
     pub(crate) fn heartbeat_pd(&mut self, report: Option<StoreReport>, ctx: &mut Context) {
         let region_count = self.peers.len() as u64;
-        let (store, replication) = (self.id(), self.replication_state());
+        let store = self.id();
+        let replication = self.replication_state();
         let space = self.check_disk(None, ctx);
         let heartbeat = StoreHeartbeat { store, region_count, space, report, replication };
         let incarnation = self.incarnation();
@@ -243,7 +260,7 @@ impl Store {
 }
 
 impl PeerFsm {
-    /// Whether a plan still waits for it.
+    /// Whether a recovery plan still waits for this peer.
     fn is_working(&self) -> bool {
         match &self.work {
             Some(Work::Demote { .. } | Work::Stuck) => true,
@@ -252,6 +269,7 @@ impl PeerFsm {
         }
     }
 
+    /// Makes the plan wait until this peer has applied every entry that is or will be committed.
     fn start_wait_apply(&mut self) {
         // What has been proposed to a force leader will be committed.
         let target = match self.force_leader {
@@ -280,10 +298,11 @@ impl PeerFsm {
         if self.region().in_joint_state() {
             let proposed = self.propose_change(&[], cause, ctx);
             let target = self.last_index();
-            self.work = Some(match proposed {
-                true => Work::Demote { failed, target, after_exit: true },
-                false => Work::Failed,
-            });
+            self.work = if proposed {
+                Some(Work::Demote { failed, target, after_exit: true })
+            } else {
+                Some(Work::Failed)
+            };
         } else {
             self.propose_demotion(&failed, cause, ctx);
         }
@@ -294,12 +313,13 @@ impl PeerFsm {
     /// TiKV: `unsafe_recovery.rs:demote_failed_voters_request`.
     fn propose_demotion(&mut self, failed: &[Peer], cause: Option<EventId>, ctx: &mut Context) {
         let (region, store) = (self.region_id(), self.store());
-        let plan = cause.or(ctx.events.latest(Subject::Recovery));
+        let plan_event = cause.or(ctx.events.latest(Subject::Recovery));
+
         let mut changes = Vec::new();
-        // By the role that the member has here, which may be newer than what PD has seen.
+        // Use each member's role on this peer, which may be newer than what PD has seen.
         let members = self.region().clone();
-        for member in members.peers.iter().filter(|m| failed.iter().any(|peer| peer.id == m.id)) {
-            let member = *member;
+        let is_failed = |member: &Peer| failed.iter().any(|peer| peer.id == member.id);
+        for member in members.peers.iter().copied().filter(is_failed) {
             match member.role {
                 PeerRole::Voter => {
                     changes
@@ -312,12 +332,13 @@ impl PeerFsm {
                 // ever, and its TiFlash replica is never replaced: tikv#18440.
                 PeerRole::Learner => {
                     let lost = ctx.events.latest(Subject::Process(member.store));
-                    let causes = plan.into_iter().chain(lost);
+                    let causes = plan_event.into_iter().chain(lost);
                     ctx.emit(EventKind::LearnerSkipped { region, peer: member }, causes);
                 }
                 PeerRole::IncomingVoter | PeerRole::DemotingVoter => {}
             }
         }
+
         // A learner can be force leader, where no voter is left. The region needs a voter to go on.
         let me = self.me();
         if me.role == PeerRole::Learner {
@@ -326,9 +347,10 @@ impl PeerFsm {
         if changes.is_empty() {
             return;
         }
+
         let kind = EventKind::DemotionProposed { region, store, changes: changes.clone() };
         if self.propose_change(&changes, None, ctx) {
-            self.change_cause = Some(ctx.emit(kind, plan));
+            self.change_cause = Some(ctx.emit(kind, plan_event));
             let target = self.last_index();
             self.work = Some(Work::Demote { failed: Vec::new(), target, after_exit: false });
         } else {
@@ -336,13 +358,14 @@ impl PeerFsm {
         }
     }
 
-    /// Looks whether the demotion under way has been applied, and what comes after it.
+    /// Takes the next step of a demotion, once the conf change in flight is applied.
     /// TiKV: `fsm/peer.rs:check_unsafe_recovery_state`.
     pub(super) fn check_work(&mut self, ctx: &mut Context, out: &mut Outbox) {
         let Some(Work::Demote { failed, target, after_exit }) = &self.work else { return };
         if self.applied_index() < *target {
             return;
         }
+
         // Either an older joint state has ended, and the demotion can be proposed, or the demotion
         // itself has left a joint state that is to be ended.
         if *after_exit {
@@ -365,10 +388,11 @@ impl PeerFsm {
         self.handle_ready(ctx, out);
     }
 
-    /// What it reports to unsafe recovery. TiKV: `on_unsafe_recovery_fill_out_report`.
+    /// The peer's entry in the store's recovery report. TiKV: `on_unsafe_recovery_fill_out_report`.
     pub fn report(&self) -> PeerReport {
         let log = self.node.store();
-        let (applied, last_index) = (self.applied_index(), log.last_entry_index());
+        let applied = self.applied_index();
+        let last_index = log.last_entry_index();
         // Here a peer applies what it has on disk; since 8.1 a TiKV may be ahead of its disk.
         assert!(applied <= last_index, "{applied} is applied, the log ends at {last_index}");
         PeerReport {

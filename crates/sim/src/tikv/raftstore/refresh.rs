@@ -1,9 +1,9 @@
-//! What a store does about another that PD does not know, where the resolver asks for more than an
-//! address. In no release: proposed for tikv#18440.
+//! How a store reacts when PD does not know a store that it tries to resolve. This is a fix
+//! proposed for tikv#18440, and is in no release.
 //!
-//! It asks PD for all stores, since the one it looks for may have registered meanwhile; and each
-//! leader here that has a member there asks PD whether that store is given up, upon which PD has
-//! the member removed. Once no region here has a member there, the connection tasks end.
+//! The store asks PD for the list of all stores, since the unknown one may have registered
+//! meanwhile. Each leader here with a member on that store asks PD whether the store is given up,
+//! in which case PD removes the member. Once no region here has one, the connection tasks end.
 
 use super::{PeerFsm, Store};
 use crate::base::ids::{EventId, StoreId};
@@ -12,11 +12,13 @@ use crate::world::context::Context;
 use crate::world::event_queue::Scheduled;
 
 impl Store {
-    /// PD does not know `target`. `cause` is the failed resolve.
+    /// Asks PD about `target`, which PD did not know, or stops connecting to it if no region needs
+    /// it. `cause` is the failed resolve.
     pub(super) fn refresh(&mut self, target: StoreId, cause: EventId, ctx: &mut Context) {
         if !self.needs(target) {
             return self.on_connection(ctx, |client, _, out| client.forget(target, out));
         }
+
         let Some(latency) = ctx.network.latency_to_pd(self.id()) else { return };
         ctx.schedule(latency, Scheduled::AskStores(self.incarnation()));
         for peer in self.peers().filter(|peer| peer.is_leader()) {
@@ -34,8 +36,8 @@ impl Store {
         self.on_connection(ctx, |client, ctx, _| client.on_store_list(stores, ctx.now));
     }
 
-    /// The stores whose addresses it goes on asking PD for although no region here has a member
-    /// there: a resolve loop, once running, does not look at membership.
+    /// The stores that this one keeps trying to resolve although no region here has a member on
+    /// them: a resolve loop, once running, does not look at membership.
     pub fn orphaned_resolve_loops(&self) -> Vec<StoreId> {
         let loops = self.client.connections().filter(|(_, task)| task.is_resolve_loop());
         let mut targets: Vec<StoreId> = loops.map(|(id, _)| id.target).collect();

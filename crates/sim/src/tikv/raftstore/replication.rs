@@ -1,11 +1,11 @@
-//! What a store and its peers do with PD's status of DR Auto-Sync: to which stores they send, and
-//! where an entry has to be before it counts as committed. TiKV:
+//! TiKV's side of DR Auto-Sync. PD's status decides to which stores messages are sent, and where an
+//! entry has to be before it counts as committed. TiKV:
 //! `fsm/store.rs:on_update_replication_mode`, `peer.rs:switch_replication_mode`,
 //! `replication_mode.rs`.
 //!
-//! In sync raft-rs commits what a majority has and a voter in each data centre, told apart by a
-//! label: a commit group. While the second one catches up, a region does so as soon as its leader
-//! has seen that nothing is missing there.
+//! The stores of one data centre, identified by a label, form a commit group. In state sync an
+//! entry needs a majority and a voter in each group. While the second data centre catches up, a
+//! region switches to that rule as soon as its leader sees that nothing is missing there.
 
 use crate::base::sorted::{SortedMap, SortedSet};
 use std::sync::Arc;
@@ -13,6 +13,7 @@ use std::sync::Arc;
 use super::peer::Outbox;
 use super::{PeerFsm, Store};
 use crate::base::ids::RegionId;
+use crate::base::region::Peer;
 use crate::proto::event::EventKind;
 use crate::proto::message::{Integrity, RegionReplication};
 use crate::proto::replication::{DrState, DrStatus};
@@ -28,23 +29,26 @@ pub(super) struct Replication {
 }
 
 impl Store {
-    /// The state it is in, as it says with its heartbeats; 0 for none.
+    /// The id of the DR Auto-Sync state that the store is in, for its heartbeats; 0 for none.
     pub(super) fn replication_state(&self) -> u64 {
         self.replication.as_ref().map_or(0, |status| status.state_id)
     }
 
-    /// PD tells of a state: if it is a new one, messages go only to the stores that are available
-    /// in it, every peer commits by its rule, and every leader reports to PD.
+    /// Handles PD's DR Auto-Sync status. A new state limits messages to its available stores,
+    /// switches every peer's commit rule, and makes every leader report to PD.
     pub(crate) fn on_replication(&mut self, status: Option<Arc<DrStatus>>, ctx: &mut Context) {
         if self.replication_state() == status.as_ref().map_or(0, |status| status.state_id) {
             return;
         }
+
         let available =
             status.as_ref().map_or(Vec::new(), |status| status.available_stores.clone());
         self.client.set_store_allowlist(available.iter().copied());
         let cause = status.as_ref().map(|status| status.cause);
-        let (store, state) = (self.id(), status.as_ref().map(|status| status.state));
+        let store = self.id();
+        let state = status.as_ref().map(|status| status.state);
         ctx.emit(EventKind::ReplicationUpdated { store, state, available }, cause);
+
         self.replication.clone_from(&status);
         let regions: Vec<RegionId> = self.peers.keys().copied().collect();
         for region in regions {
@@ -56,6 +60,7 @@ impl Store {
 }
 
 impl PeerFsm {
+    /// Adopts a new status. A leader reports at once, because PD waits for every region.
     fn switch_replication(
         &mut self,
         status: Option<Arc<DrStatus>>,
@@ -70,56 +75,53 @@ impl PeerFsm {
         }
     }
 
-    /// Commits by the rule of this state from now on.
+    /// Stores PD's status, and turns raft-rs's group commit on or off as the state requires.
     pub(super) fn adopt_replication(&mut self, status: Option<Arc<DrStatus>>, ctx: &mut Context) {
         if status.is_none() && self.replication.status.is_none() {
             return;
         }
-        let by_groups = match status.as_ref().map(|status| status.state) {
+        let uses_group_commit = match status.as_ref().map(|status| status.state) {
             Some(DrState::Sync | DrState::AsyncWait) => true,
             Some(DrState::Async | DrState::SyncRecover) | None => false,
         };
         self.replication = Replication { status, in_sync: false };
         self.assign_commit_groups(ctx);
-        self.drive(ctx, |node| node.raft.enable_group_commit(by_groups));
+        self.drive(ctx, |node| node.raft.enable_group_commit(uses_group_commit));
     }
 
-    /// Tells raft-rs in which data centre each member is. It forgets that with a snapshot, and
-    /// knows nothing of new members.
+    /// Tells raft-rs the data centre of each member. This is repeated after a snapshot, which
+    /// resets the groups, and after a change of members.
     pub(super) fn assign_commit_groups(&mut self, ctx: &mut Context) {
         let Some(status) = &self.replication.status else { return };
-        let place = |labels: Option<&SortedMap<String, String>>| {
-            labels.and_then(|labels| labels.get(&status.label_key)).cloned()
+        let data_centre =
+            |labels: &SortedMap<String, String>| labels.get(&status.label_key).cloned();
+        let data_centres: SortedSet<String> = ctx.labels.values().filter_map(data_centre).collect();
+        let peer_and_group = |peer: &Peer| {
+            let peer_centre = data_centre(ctx.labels.get(&peer.store)?)?;
+            let index = data_centres.iter().position(|centre| *centre == peer_centre)?;
+            // Group ids start at 1: for raft-rs, 0 means no group.
+            Some((peer.id.0, index as u64 + 1))
         };
-        let places: SortedSet<String> =
-            ctx.labels.values().filter_map(|labels| place(Some(labels))).collect();
-        let groups: Vec<(u64, u64)> = self
-            .region()
-            .peers
-            .iter()
-            .filter_map(|peer| {
-                let here = place(ctx.labels.get(&peer.store))?;
-                let group = places.iter().position(|place| *place == here)?;
-                Some((peer.id.0, group as u64 + 1))
-            })
-            .collect();
+        let groups: Vec<(u64, u64)> =
+            self.region().peers.iter().filter_map(peer_and_group).collect();
         self.drive(ctx, |node| {
             node.raft.clear_commit_group();
             node.raft.assign_commit_groups(&groups);
         });
     }
 
-    /// Whether PD waits for the leader to see that each data centre has everything: then it does
-    /// not sleep. TiKV: `peer.rs:replication_mode_need_catch_up`.
+    /// Whether the leader has yet to see that each data centre has all committed entries. It does
+    /// not hibernate until then. TiKV: `peer.rs:replication_mode_need_catch_up`.
     pub(super) fn awaits_integrity(&self) -> bool {
         let is_caught_up = |status: &Arc<DrStatus>| match status.state {
             DrState::Async => true,
             DrState::Sync | DrState::AsyncWait | DrState::SyncRecover => self.replication.in_sync,
         };
-        !self.replication.status.as_ref().is_none_or(is_caught_up)
+        self.replication.status.as_ref().is_some_and(|status| !is_caught_up(status))
     }
 
-    /// What the leader says to PD of it. TiKV: `peer.rs:region_replication_status`.
+    /// Updates and returns the region's replication status, for the heartbeat to PD.
+    /// TiKV: `peer.rs:region_replication_status`.
     pub(super) fn region_replication(&mut self) -> Option<RegionReplication> {
         let status = self.replication.status.clone()?;
         if self.awaits_integrity() && self.is_consistent_over_groups() {
@@ -129,19 +131,22 @@ impl PeerFsm {
                 self.node.raft.enable_group_commit(true);
             }
         }
-        let state = match self.replication.in_sync {
-            true => Integrity::IntegrityOverLabel,
-            false => Integrity::SimpleMajority,
+        let state = if self.replication.in_sync {
+            Integrity::IntegrityOverLabel
+        } else {
+            Integrity::SimpleMajority
         };
         Some(RegionReplication { state_id: status.state_id, state })
     }
 
+    /// Whether each data centre has all committed entries. raft-rs answers this only under group
+    /// commit, which is therefore turned on for the check.
     fn is_consistent_over_groups(&mut self) -> bool {
         let raft = &mut self.node.raft;
-        let by_groups = raft.group_commit();
+        let was_enabled = raft.group_commit();
         raft.enable_group_commit(true);
         let is_consistent = raft.check_group_commit_consistent() == Some(true);
-        if !by_groups {
+        if !was_enabled {
             raft.enable_group_commit(false);
         }
         is_consistent

@@ -8,7 +8,7 @@ use super::wire::{Reader, Writer};
 use crate::base::ids::TableId;
 use crate::base::region::{Key, Region};
 
-/// See the module. By ascending table; none has no row.
+/// Row counts by ascending table id. A table without rows has no entry.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Rows(Vec<(TableId, u64)>);
 
@@ -19,9 +19,12 @@ impl Rows {
 
     fn add(&mut self, table: TableId, count: u64) {
         match self.0.binary_search_by_key(&table, |(table, _)| *table) {
-            Ok(at) => self.0[at].1 += count,
+            Ok(index) => {
+                let (_, rows) = &mut self.0[index];
+                *rows += count;
+            }
             Err(_) if count == 0 => {}
-            Err(at) => self.0.insert(at, (table, count)),
+            Err(index) => self.0.insert(index, (table, count)),
         }
     }
 
@@ -30,43 +33,52 @@ impl Rows {
     }
 
     pub(super) fn of(&self, table: TableId) -> u64 {
-        let found = self.0.iter().find(|(known, _)| *known == table);
-        found.map_or(0, |(_, count)| *count)
+        let entry = self.0.iter().find(|(known, _)| *known == table);
+        entry.map_or(0, |(_, count)| *count)
     }
 
-    /// The table's rows were deleted, past Raft.
+    /// Deletes the table's rows.
     pub(super) fn forget(&mut self, table: TableId) {
         self.0.retain(|(known, _)| *known != table);
     }
 
-    /// Another region's rows are here from now on.
+    /// Adds the rows of a region that is merged into this one.
     pub(super) fn take_in(&mut self, other: Rows) {
-        other.0.into_iter().for_each(|(table, count)| self.add(table, count));
+        for (table, count) in other.0 {
+            self.add(table, count);
+        }
     }
 
-    /// The rows of each part of a region that is split.
+    /// Divides the rows among the parts of a split region. Returns one share for each part.
     pub(super) fn share(self, parts: &[&Region]) -> Vec<Rows> {
         let mut shares = vec![Rows::default(); parts.len()];
         for (table, count) in self.0 {
-            let (first, end) = (Key::record_prefix(table), Key::table_prefix(TableId(table.0 + 1)));
-            let can_hold =
-                |part: &Region| part.start < end && (part.end.is_empty() || first < part.end);
-            let holders: Vec<usize> = (0..parts.len()).filter(|at| can_hold(parts[*at])).collect();
-            // What is of no table stays where the region's id does.
+            let records_start = Key::record_prefix(table);
+            let table_end = Key::table_prefix(TableId(table.0 + 1));
+            let can_hold = |part: &Region| {
+                part.start < table_end && (part.end.is_empty() || part.end > records_start)
+            };
+            let holders: Vec<usize> =
+                (0..parts.len()).filter(|index| can_hold(parts[*index])).collect();
+            // Rows that fit no part stay in the last one, which keeps the region's id.
             let Some((last, others)) = holders.split_last() else {
                 if let Some(last) = shares.last_mut() {
                     last.add(table, count);
                 }
                 continue;
             };
-            let each = count / holders.len() as u64;
-            others.iter().for_each(|at| shares[*at].add(table, each));
-            shares[*last].add(table, count - each * others.len() as u64);
+
+            // Equal shares; the last holder also gets the remainder.
+            let share = count / holders.len() as u64;
+            for index in others {
+                shares[*index].add(table, share);
+            }
+            shares[*last].add(table, count - share * others.len() as u64);
         }
         shares
     }
 
-    /// As the data of a snapshot.
+    /// Encodes the counts as the data of a snapshot.
     pub(super) fn encode(&self) -> Vec<u8> {
         let mut out = Writer::default();
         out.list(&self.0, |out, (table, count)| {
@@ -79,8 +91,8 @@ impl Rows {
     /// The rows that a snapshot holds.
     pub(super) fn decode(bytes: &[u8]) -> Rows {
         let (_, bytes) = bytes.split_first().expect("every snapshot is made by a peer's storage");
-        let mut from = Reader::of(bytes);
-        Rows(from.list(|from| (TableId(from.number()), from.number())))
+        let mut reader = Reader::of(bytes);
+        Rows(reader.list(|reader| (TableId(reader.number()), reader.number())))
     }
 }
 

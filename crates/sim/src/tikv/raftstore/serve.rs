@@ -41,15 +41,16 @@ struct PendingRead {
     since: Millis,
     /// When the client first tried it.
     began: Millis,
-    /// What must be applied first, once raft-rs has confirmed the read.
+    /// The index that must be applied before the answer; `None` until raft-rs confirms the read.
     index: Option<u64>,
 }
 
 impl Store {
-    /// A client's request for a region, as far as its cache knows it. Its first try was at `began`.
+    /// Passes a client's request to the region's peer. `version` is the epoch version in the
+    /// client's region cache, and `began` the time of its first try.
     pub(crate) fn serve(
         &mut self,
-        ask: RequestKind,
+        kind: RequestKind,
         region: RegionId,
         table: TableId,
         version: u64,
@@ -58,18 +59,18 @@ impl Store {
     ) -> Result<(), RequestError> {
         let mut answer = Err(RequestError::RegionNotFound);
         self.with_peer(region, ctx, |peer, ctx, out| {
-            answer = peer.serve(ask, table, version, began, ctx, out);
+            answer = peer.serve(kind, table, version, began, ctx, out);
         });
         answer
     }
 }
 
 impl PeerFsm {
-    /// Takes a request only if this peer can answer for the keys that the client means.
+    /// Starts a request, or refuses it if this peer cannot serve the keys that the client expects.
     /// TiKV: `fsm/peer.rs:pre_propose_raft_command`.
     fn serve(
         &mut self,
-        ask: RequestKind,
+        kind: RequestKind,
         table: TableId,
         version: u64,
         began: Millis,
@@ -88,7 +89,8 @@ impl PeerFsm {
         if self.region().epoch.version != version {
             return Err(RequestError::EpochNotMatch);
         }
-        match ask {
+
+        match kind {
             RequestKind::Write if !self.admit_write(ctx, out) => Err(RequestError::DiskFull),
             // The target takes the source over as PrepareMerge has left it, so nothing may follow.
             // TiKV: `peer.rs:propose_normal`.
@@ -107,7 +109,7 @@ impl PeerFsm {
         }
     }
 
-    /// One write at the leader, by command.
+    /// Proposes one write for a user's command. Does nothing unless the peer can take writes.
     pub(crate) fn put(&mut self, ctx: &mut Context, out: &mut Outbox) {
         if self.is_leader()
             && self.force_leader.is_none()
@@ -138,9 +140,9 @@ impl PeerFsm {
         proposed
     }
 
-    /// A read needs no entry in the log, but the certainty that no newer leader has committed a
-    /// write. Within the lease there can be none; else a quorum has to confirm that this peer
-    /// leads. TiKV: `peer.rs:{read_local, read_index}`.
+    /// Serves a read. It needs no log entry, only the certainty that no newer leader has committed
+    /// a write. Within the lease there can be none; otherwise a quorum has to confirm that this
+    /// peer still leads. TiKV: `peer.rs:{read_local, read_index}`.
     fn read(&mut self, began: Millis, ctx: &mut Context, out: &mut Outbox) {
         if self.holds_lease(ctx.now) && !self.awaits_new_version() {
             time_statement(began, ctx);
@@ -150,6 +152,7 @@ impl PeerFsm {
                 RequestOutcome::Answered,
             );
         }
+
         self.wake(ctx);
         let token = ctx.queue.serial();
         self.waiting.reads.push_back(PendingRead { token, since: ctx.now, began, index: None });
@@ -157,26 +160,27 @@ impl PeerFsm {
         self.handle_ready(ctx, out);
     }
 
+    /// Whether the leader may answer reads by itself: a quorum has answered it within the lease.
     fn holds_lease(&self, now: Millis) -> bool {
-        let heard = |store: StoreId| {
-            let peer = self.region().peer_on(store);
-            let at = peer.and_then(|peer| self.heard.iter().find(|(id, _)| *id == peer.id));
-            store == self.store() || at.is_some_and(|(_, at)| now.since(*at) < LEASE_MS)
-        };
         // A member that answered within 9 s has not voted for another since, as its election
-        // timeout is at least 10 s. TiKV counts from when it sent what was answered.
+        // timeout is at least 10 s. TiKV counts from when it sent the message that was answered.
+        let has_answered = |store: StoreId| {
+            let peer = self.region().peer_on(store);
+            let heard = peer.and_then(|peer| self.heard.iter().find(|(id, _)| *id == peer.id));
+            store == self.store() || heard.is_some_and(|(_, time)| now.since(*time) < LEASE_MS)
+        };
         let members = self.region().peers.iter().map(|peer| peer.store);
-        let silent: Vec<StoreId> = members.filter(|store| !heard(*store)).collect();
+        let silent: Vec<StoreId> = members.filter(|store| !has_answered(*store)).collect();
         self.node.raft.commit_to_current_term() && has_quorum_without(self.region(), &silent)
     }
 
-    /// raft-rs has confirmed reads.
+    /// Gives each read that raft-rs has confirmed the index that it has to wait for.
     pub(super) fn on_read_states(&mut self, states: Vec<ReadState>) {
         for state in states {
-            let is_it = |read: &&mut PendingRead| {
+            let has_token = |read: &&mut PendingRead| {
                 state.request_ctx.as_slice() == read.token.to_le_bytes().as_slice()
             };
-            if let Some(read) = self.waiting.reads.iter_mut().find(is_it) {
+            if let Some(read) = self.waiting.reads.iter_mut().find(has_token) {
                 read.index = Some(state.index);
             }
         }
@@ -184,7 +188,8 @@ impl PeerFsm {
 
     /// Answers the reads whose index is applied: what was committed when the client asked.
     pub(super) fn answer_reads(&mut self, ctx: &mut Context) {
-        let (applied, region) = (self.applied_index(), self.region_id());
+        let applied = self.applied_index();
+        let region = self.region_id();
         while let Some(read) = self.waiting.reads.front() {
             if read.index.is_none_or(|index| applied < index) {
                 return;
@@ -195,8 +200,8 @@ impl PeerFsm {
         }
     }
 
-    /// An entry is applied. If it is the client's write, the client is answered; if another
-    /// leader's entry has taken its index, the write is lost, and the client gets StaleCommand.
+    /// Answers the pending writes up to an applied entry. A write succeeds if it is that entry; if
+    /// another leader's entry has taken its index, it is lost, and the client gets StaleCommand.
     pub(super) fn acknowledge(&mut self, index: u64, term: u64, ctx: &mut Context) {
         while let Some(write) = self.waiting.writes.front() {
             if index < write.index {
@@ -217,16 +222,21 @@ impl PeerFsm {
         }
     }
 
-    /// Clients that have waited too long give up.
+    /// Times out the requests whose clients have waited too long.
     pub(super) fn expire_requests(&mut self, ctx: &mut Context) {
-        let (now, region) = (ctx.now, self.region_id());
-        let is_expired = |since: Millis| PATIENCE_MS <= now.since(since);
-        while let Some(write) = self.waiting.writes.front().filter(|it| is_expired(it.since)) {
+        let now = ctx.now;
+        let region = self.region_id();
+        let is_expired = |since: Millis| now.since(since) >= PATIENCE_MS;
+        while let Some(write) = self.waiting.writes.front()
+            && is_expired(write.since)
+        {
             time_statement(write.began, ctx);
             self.waiting.writes.pop_front();
             ctx.client_stats.count(region, RequestKind::Write, RequestOutcome::TimedOut);
         }
-        while let Some(read) = self.waiting.reads.front().filter(|it| is_expired(it.since)) {
+        while let Some(read) = self.waiting.reads.front()
+            && is_expired(read.since)
+        {
             time_statement(read.began, ctx);
             self.waiting.reads.pop_front();
             ctx.client_stats.count(region, RequestKind::Read, RequestOutcome::TimedOut);
@@ -236,14 +246,12 @@ impl PeerFsm {
     /// Fails every request that waits for this peer.
     pub(super) fn fail_requests(&mut self, outcome: RequestOutcome, ctx: &mut Context) {
         let waiting = std::mem::take(&mut self.waiting);
-        waiting
-            .writes
-            .iter()
-            .for_each(|_| ctx.client_stats.count(self.region_id(), RequestKind::Write, outcome));
-        waiting
-            .reads
-            .iter()
-            .for_each(|_| ctx.client_stats.count(self.region_id(), RequestKind::Read, outcome));
+        for _ in &waiting.writes {
+            ctx.client_stats.count(self.region_id(), RequestKind::Write, outcome);
+        }
+        for _ in &waiting.reads {
+            ctx.client_stats.count(self.region_id(), RequestKind::Read, outcome);
+        }
     }
 }
 

@@ -2,7 +2,7 @@
 //! `fsm/apply.rs:exec_batch_split`.
 //!
 //! The leader asks PD for ids, and proposes. Every peer that applies the split creates the new
-//! regions' peers on its own store; those beside the old region's leader campaign at once, so that
+//! regions' peers on its own store. On the old leader's store these campaign at once, so that
 //! leaders stay where they were.
 
 use std::sync::Arc;
@@ -24,10 +24,10 @@ use crate::world::event_queue::Incarnation;
 #[derive(Debug)]
 pub(crate) struct SplitOff {
     new: Vec<Arc<Region>>,
-    /// Whether that peer leads: then the new regions' peers beside it campaign.
+    /// Whether the splitting peer leads: then the new peers on its store campaign.
     leads: bool,
     size_mib: u64,
-    /// The rows of each.
+    /// The rows of each new region.
     rows: Vec<Rows>,
     cause: Option<EventId>,
 }
@@ -51,7 +51,7 @@ impl PeerFsm {
     }
 
     /// Asks PD for the ids of a split at `keys`, or in the middle if there are none. Returns
-    /// whether it could.
+    /// false if the peer does not lead, or the keys are invalid.
     pub(crate) fn ask_split(
         &mut self,
         mut keys: Vec<Key>,
@@ -71,10 +71,11 @@ impl PeerFsm {
         true
     }
 
-    /// PD has given the ids of a split, or refused to. TiKV: `worker/pd.rs:handle_ask_batch_split`.
+    /// Proposes the split with the ids from PD; `None` means that PD has refused.
+    /// TiKV: `worker/pd.rs:handle_ask_batch_split`.
     fn on_split_answer(
         &mut self,
-        asked: AskSplit,
+        request: AskSplit,
         ids: Option<Vec<SplitId>>,
         ctx: &mut Context,
         out: &mut Outbox,
@@ -87,22 +88,24 @@ impl PeerFsm {
             ctx.emit(EventKind::SplitRefused { region, store }, cause);
             return;
         };
+
         let may_propose =
             self.is_leader() && self.force_leader.is_none() && self.merge_state().is_none();
         // The region may have changed while PD was asked.
-        if !may_propose || asked.region.epoch != self.region().epoch || self.awaits_new_epoch() {
+        if !may_propose || request.region.epoch != self.region().epoch || self.awaits_new_epoch() {
             return;
         }
+
         self.wake(ctx);
-        let parts = asked.keys.into_iter().zip(ids).collect();
-        let bytes = Proposal::Split(Split { epoch: asked.region.epoch, parts }).encode();
+        let parts = request.keys.into_iter().zip(ids).collect();
+        let bytes = Proposal::Split(Split { epoch: request.region.epoch, parts }).encode();
         if self.drive(ctx, |node| node.propose(Vec::new(), bytes)).is_ok() {
-            self.change_cause = asked.cause;
+            self.change_cause = request.cause;
         }
         self.handle_ready(ctx, out);
     }
 
-    /// The split has been committed. It is void if the region has changed since it was proposed.
+    /// Applies a committed split, unless the region has changed since it was proposed.
     /// TiKV: `fsm/apply.rs:exec_batch_split`, `fsm/peer.rs:on_ready_split_region`.
     pub(super) fn apply_split(&mut self, entry: &Split, ctx: &mut Context, out: &mut Outbox) {
         if entry.epoch != self.region().epoch {
@@ -114,20 +117,26 @@ impl PeerFsm {
         // be wrong here. This peer then skips the split. TiKV: `validate_batch_split`.
         let Some((derived, new)) = split(self.region(), entry) else { return };
         let new: Vec<Arc<Region>> = new.into_iter().map(Arc::new).collect();
+
         self.size_mib = (self.size_mib / (new.len() as u64 + 1)).max(1);
         let rows = std::mem::take(&mut self.node.mut_store().rows);
         let parts = new.iter().map(|part| &**part).chain([&derived]);
         let mut rows = rows.share(&parts.collect::<Vec<&Region>>());
         self.node.mut_store().rows = rows.pop().expect("what is left of the region is a part");
+
         let derived = self.change_range(derived, ctx);
-        new.iter().for_each(|part| ctx.checker.on_keys_moved(derived.id, part.id));
-        let (leads, size_mib) = (self.is_leader(), self.size_mib);
+        for part in &new {
+            ctx.checker.on_keys_moved(derived.id, part.id);
+        }
+
+        let leads = self.is_leader();
+        let size_mib = self.size_mib;
         let mut cause = ctx.events.latest(crate::proto::event::Subject::Members(derived.id));
         if leads {
-            let why = self.change_cause.take().or(self.cause);
+            let split_cause = self.change_cause.take().or(self.cause);
             let store = self.store();
             let kind = EventKind::RegionSplit { region: derived, new: new.clone(), store };
-            cause = Some(ctx.emit(kind, why));
+            cause = Some(ctx.emit(kind, split_cause));
             ctx.split_off.extend(new.iter().cloned());
             self.wake(ctx);
             self.heartbeat(ctx, out);
@@ -137,41 +146,47 @@ impl PeerFsm {
 }
 
 impl Store {
-    /// PD's answer to a leader here that is about to split.
+    /// Passes PD's answer to the leader that asked to split, unless the store has restarted since.
     pub(crate) fn on_split_answer(
         &mut self,
-        asked: AskSplit,
+        request: AskSplit,
         ids: Option<Vec<SplitId>>,
         incarnation: Incarnation,
         ctx: &mut Context,
     ) {
         if incarnation == self.incarnation() {
-            self.with_peer(asked.region.id, ctx, |peer, ctx, out| {
-                peer.on_split_answer(asked, ids, ctx, out);
+            self.with_peer(request.region.id, ctx, |peer, ctx, out| {
+                peer.on_split_answer(request, ids, ctx, out);
             });
         }
     }
 
-    /// Makes this store's peers of regions that were split off. One that was here already, and is
-    /// gone or has its data by now, is older than this split.
+    /// Creates this store's peers of the regions that were split off.
     /// TiKV: `fsm/peer.rs:on_ready_split_region`.
     pub(super) fn create_split_off(&mut self, split: SplitOff, ctx: &mut Context) {
         for (region, rows) in split.new.into_iter().zip(split.rows) {
             let Some(me) = region.peer_on(self.id()) else { continue };
-            let there = self.peer(region.id);
-            let is_older = there.is_some_and(|peer| peer.is_initialized() || peer.id() != me.id);
-            if is_older || self.tombstones.contains_key(&region.id) {
+            // The split is outdated for a region whose peer here already has data or another id,
+            // or was destroyed.
+            let existing = self.peer(region.id);
+            let is_superseded =
+                existing.is_some_and(|peer| peer.is_initialized() || peer.id() != me.id);
+            if is_superseded || self.tombstones.contains_key(&region.id) {
                 continue;
             }
+
             let mut storage = PeerStorage::bootstrapped(region.clone());
             storage.rows = rows;
-            // A peer that came before the split, from a candidate's message, has only its vote.
+            // A candidate's message may have created the peer before the split. Keep its vote.
             let early = self.peers.remove(&region.id).map(|peer| peer.into_storage().hard_state);
             let early = early.or_else(|| self.hard_states.remove(&region.id));
-            if let Some(early) = early.filter(|early| storage.hard_state.term < early.term) {
+            if let Some(early) = early
+                && early.term > storage.hard_state.term
+            {
                 storage.hard_state.term = early.term;
                 storage.hard_state.vote = early.vote;
             }
+
             self.begin_peer(storage, me.id, split.size_mib, split.cause, ctx);
             let is_alone = region.peers.len() == 1;
             if (split.leads || is_alone) && me.role != PeerRole::Learner {
@@ -182,11 +197,12 @@ impl Store {
         }
     }
 
+    /// Delivers the vote requests that arrived before the region's peer existed.
     fn deliver_early_votes(&mut self, region: &Region, ctx: &mut Context) {
-        let (votes, kept) = std::mem::take(&mut self.early_votes)
+        let (votes, others) = std::mem::take(&mut self.early_votes)
             .into_iter()
             .partition(|envelope| envelope.region == region.id);
-        self.early_votes = kept;
+        self.early_votes = others;
         for envelope in votes {
             self.on_envelope(envelope, ctx);
         }

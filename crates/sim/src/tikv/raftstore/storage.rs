@@ -74,7 +74,7 @@ impl PeerStorage {
         }
     }
 
-    /// Writes that were made before the run began, the committed ones of which are applied.
+    /// Fills the log with `writes` writes from before the run, and applies the first `committed`.
     pub(crate) fn begin_with_writes(&mut self, writes: u64, committed: u64) {
         let table = self.region.start.table().unwrap_or(TableId(0));
         let data = Proposal::Write(table).encode();
@@ -84,7 +84,10 @@ impl PeerStorage {
             (INIT_LOG_INDEX + 1..=INIT_LOG_INDEX + writes).map(entry).collect();
         self.append(&entries);
         let applied = writes.min(committed);
-        (0..applied).for_each(|_| self.rows.insert(table));
+
+        for _ in 0..applied {
+            self.rows.insert(table);
+        }
         self.applied = INIT_LOG_INDEX + applied;
         self.hard_state.commit = self.applied;
     }
@@ -228,7 +231,7 @@ impl Storage for PeerStorage {
     }
 
     fn snapshot(&self, request_index: u64, _to: u64) -> raft::Result<Snapshot> {
-        // TiKV makes none of a region in a merge: it could not be told from one that is not.
+        // TiKV makes no snapshot of a merging region: the receiver could not tell that it is one.
         if self.applied < request_index || self.merging.is_some() {
             return Err(Error::Store(StorageError::SnapshotTemporarilyUnavailable));
         }

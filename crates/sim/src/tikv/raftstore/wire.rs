@@ -1,16 +1,16 @@
-//! Numbers, keys and regions as bytes, for the log entries that carry such.
+//! A minimal binary encoding of numbers, keys and regions, for log entries and snapshots.
 
 use crate::base::ids::{PeerId, RegionId, StoreId};
 use crate::base::region::{Key, Peer, PeerRole, Region, RegionEpoch};
 
-/// Writes one thing after the other.
+/// Appends encoded values to a buffer.
 #[derive(Debug, Default)]
 pub(super) struct Writer {
     bytes: Vec<u8>,
 }
 
 impl Writer {
-    /// All that was written, after `kind`.
+    /// The encoded bytes, prefixed with the tag `kind`.
     pub(super) fn finish(self, kind: u8) -> Vec<u8> {
         let mut bytes = vec![kind];
         bytes.extend(self.bytes);
@@ -49,7 +49,7 @@ impl Writer {
     }
 }
 
-/// Bytes as either codec keeps them: prost in a `Vec`, protobuf in its own type.
+/// Copies bytes into the type that raft-rs's codec uses: a `Vec` for prost, another for protobuf.
 pub(super) fn owned<T: From<Vec<u8>>>(bytes: &[u8]) -> T {
     bytes.to_vec().into()
 }
@@ -94,12 +94,14 @@ impl<'a> Reader<'a> {
     pub(super) fn region(&mut self) -> Region {
         const ROLES: [PeerRole; 4] =
             [PeerRole::Voter, PeerRole::Learner, PeerRole::IncomingVoter, PeerRole::DemotingVoter];
-        let (id, start, end) = (RegionId(self.number()), self.key(), self.key());
+        let id = RegionId(self.number());
+        let start = self.key();
+        let end = self.key();
         let epoch = self.epoch();
-        let peers = self.list(|from| Peer {
-            id: PeerId(from.number()),
-            store: StoreId(from.number()),
-            role: ROLES[from.number() as usize],
+        let peers = self.list(|reader| Peer {
+            id: PeerId(reader.number()),
+            store: StoreId(reader.number()),
+            role: ROLES[reader.number() as usize],
         });
         Region { id, start, end, epoch, peers }
     }

@@ -1,5 +1,7 @@
-//! Safety invariants that are checked where things happen: an election, an applied entry, a change
-//! of a peer's disk. Each is a function of [`Checker`] called from there.
+//! The safety invariants that are checked at a single step of a peer, such as an election or an
+//! applied entry. The stores call these functions of [`InvariantChecker`], which compare the step
+//! with the Region's history. A Region is *excused* once a forced change makes two leaders
+//! possible.
 
 use crate::base::sorted::SortedMap;
 
@@ -38,7 +40,7 @@ impl Checker {
         self.regions.entry(region).or_default().two_leaders_expected = true;
     }
 
-    /// Whether it may.
+    /// Whether the Region may have two leaders, because of a forced change.
     pub(crate) fn expects_two_leaders(&self, region: RegionId) -> bool {
         self.regions.get(&region).is_some_and(|history| history.two_leaders_expected)
     }
@@ -53,10 +55,11 @@ impl Checker {
         self.regions.get(&region).map(|history| history.newest).unwrap_or_default()
     }
 
-    /// When a leader is elected: [`Invariant::OneLeaderPerTerm`], [`Invariant::LeaderCompleteness`]
-    /// and [`Invariant::AcknowledgedKept`].
+    /// Checks a newly elected leader: [`Invariant::OneLeaderPerTerm`],
+    /// [`Invariant::LeaderCompleteness`] and [`Invariant::AcknowledgedKept`].
     ///
-    /// `term_at` tells the term of an entry of the leader's log, if that is not compacted.
+    /// `term_at` gives the term of an entry in the leader's log, unless it is compacted. `forced`
+    /// is true for a force leader, which may lack committed entries.
     pub(crate) fn on_leader(
         &mut self,
         region: RegionId,
@@ -68,28 +71,31 @@ impl Checker {
     ) {
         self.one_leader_per_term(region, term, peer, forced);
         self.suspect_split_brain(region);
-        // Its votes were late: a later term has had a leader, whose entries it need not have, and
-        // it will commit none.
+        // A leader whose votes arrived after a later term began need not have that term's entries,
+        // and will commit nothing.
         if Some(term) < self.newest_term(region) {
             return;
         }
+
         let history = self.regions.entry(region).or_default();
         let excused = history.two_leaders_expected;
         let committed = history.committed;
         // The new leader has appended one entry of its own term.
-        let has_all = (committed < last_index)
+        let has_all_committed = (committed < last_index)
             && term_at(committed).is_none_or(|term| history.term_at(committed) == Some(term));
-        if !has_all {
+        if !has_all_committed {
             if forced || excused {
                 self.forget_lost(region, last_index, &term_at);
             } else {
-                let what = format!("leader {peer} of region {region} lacks committed {committed}");
-                self.report(Broken::region(Invariant::LeaderCompleteness, region, what));
+                let message =
+                    format!("leader {peer} of region {region} lacks committed {committed}");
+                self.report(Broken::region(Invariant::LeaderCompleteness, region, message));
             }
         }
         self.acknowledged_kept(region, peer, last_index, term_at);
     }
 
+    /// Records the leader of a term, and reports a violation if another peer has led that term.
     fn one_leader_per_term(&mut self, region: RegionId, term: u64, peer: PeerId, forced: bool) {
         let history = self.regions.entry(region).or_default();
         if forced {
@@ -99,16 +105,19 @@ impl Checker {
         }
         let other = history.leaders.insert(term, peer).filter(|other| *other != peer);
         let excused = history.two_leaders_expected;
+        // Only recent terms are kept, to bound the memory.
         if history.leaders.len() > 64 {
             history.leaders.pop_first();
         }
-        if let Some(other) = other.filter(|_| !excused) {
-            let what = format!("region {region} has two leaders in term {term}: {other}, {peer}");
-            self.report(Broken::region(Invariant::OneLeaderPerTerm, region, what));
+        if !excused && let Some(other) = other {
+            let message =
+                format!("region {region} has two leaders in term {term}: {other}, {peer}");
+            self.report(Broken::region(Invariant::OneLeaderPerTerm, region, message));
         }
     }
 
-    /// A force leader lacks committed entries: they are lost, and said to be.
+    /// Records the committed entries that a force leader lacks as lost, and cuts the Region's
+    /// history back to the last entry that the leader has.
     fn forget_lost(
         &mut self,
         region: RegionId,
@@ -117,18 +126,20 @@ impl Checker {
     ) {
         let history = self.regions.entry(region).or_default();
         let committed = history.committed;
-        let mut kept = committed.min(last_index - 1);
-        while 0 < kept && term_at(kept).is_some_and(|term| history.term_at(kept) != Some(term)) {
-            kept -= 1;
+        let mut last_kept = committed.min(last_index - 1);
+        while 0 < last_kept
+            && term_at(last_kept).is_some_and(|term| history.term_at(last_kept) != Some(term))
+        {
+            last_kept -= 1;
         }
-        if committed <= kept {
+        if committed <= last_kept {
             return;
         }
-        history.committed = kept;
-        history.runs.retain(|(first, _)| *first <= kept);
-        self.losses.push((region, kept + 1, committed));
+        history.committed = last_kept;
+        history.runs.retain(|(first, _)| *first <= last_kept);
+        self.losses.push((region, last_kept + 1, committed));
         // A member whose removal is lost is a member again.
-        self.destroyed.retain(|_, of| *of != region);
+        self.destroyed.retain(|_, peer_region| *peer_region != region);
     }
 
     /// Committed entries found to be lost since the last call.
@@ -136,8 +147,8 @@ impl Checker {
         std::mem::take(&mut self.losses)
     }
 
-    /// [`Invariant::AcknowledgedKept`]: a new leader has the last acknowledged write, or it was
-    /// just said to be lost, or was given by one of two leaders.
+    /// [`Invariant::AcknowledgedKept`]: a new leader has the last acknowledged write, unless its
+    /// loss was just recorded, or the Region is excused.
     fn acknowledged_kept(
         &mut self,
         region: RegionId,
@@ -147,16 +158,19 @@ impl Checker {
     ) {
         let history = self.regions.entry(region).or_default();
         let Some((index, term)) = history.acknowledged else { return };
-        let has_it = index < last_index && term_at(index).is_none_or(|there| there == term);
-        if has_it {
+        let has_write =
+            index < last_index && term_at(index).is_none_or(|leader_term| leader_term == term);
+        if has_write {
             return;
         }
         history.acknowledged = None;
-        let is_told =
-            |(of, from, to): &(RegionId, u64, u64)| *of == region && *from <= index && index <= *to;
-        if !history.two_leaders_expected && !self.losses.iter().any(is_told) {
-            let what = format!("leader {peer} of region {region} lost acknowledged write {index}");
-            self.report(Broken::region(Invariant::AcknowledgedKept, region, what));
+        let covers_write = |(lost_region, from, to): &(RegionId, u64, u64)| {
+            *lost_region == region && *from <= index && index <= *to
+        };
+        if !history.two_leaders_expected && !self.losses.iter().any(covers_write) {
+            let message =
+                format!("leader {peer} of region {region} lost acknowledged write {index}");
+            self.report(Broken::region(Invariant::AcknowledgedKept, region, message));
         }
     }
 
@@ -165,7 +179,8 @@ impl Checker {
         self.regions.entry(region).or_default().acknowledged = Some((index, term));
     }
 
-    /// [`Invariant::StateMachineSafety`], when a peer applies an entry.
+    /// [`Invariant::StateMachineSafety`]: all peers apply an entry of the same term at an index.
+    /// The first peer that applies an index extends the Region's history.
     pub(crate) fn on_applied(&mut self, region: RegionId, index: u64, term: u64) {
         let history = self.regions.entry(region).or_default();
         if history.committed < index {
@@ -177,20 +192,23 @@ impl Checker {
         }
         let known = history.term_at(index);
         let excused = history.two_leaders_expected;
-        if let Some(known) = known.filter(|known| *known != term && !excused) {
-            let what =
+        if let Some(known) = known
+            && known != term
+            && !excused
+        {
+            let message =
                 format!("region {region} applied entry {index} of term {term} and of term {known}");
-            self.report(Broken::region(Invariant::StateMachineSafety, region, what));
+            self.report(Broken::region(Invariant::StateMachineSafety, region, message));
         }
     }
 
     /// [`Invariant::CommitMonotone`], when a peer writes down how far its log is committed.
     pub(crate) fn on_commit(&mut self, region: RegionId, store: StoreId, before: u64, after: u64) {
         if after < before {
-            let what = format!(
+            let message = format!(
                 "the commit index of region {region} went from {before} to {after} on store {store}"
             );
-            self.report(Broken::region(Invariant::CommitMonotone, region, what).on(store));
+            self.report(Broken::region(Invariant::CommitMonotone, region, message).on(store));
         }
     }
 
@@ -199,7 +217,7 @@ impl Checker {
         self.regions.entry(region.id).or_default().newest = region.epoch;
     }
 
-    /// [`Invariant::EpochMonotone`], when a peer's region changes.
+    /// [`Invariant::EpochMonotone`]: the epoch of a peer never decreases.
     pub(crate) fn on_epoch(
         &mut self,
         region: RegionId,
@@ -208,8 +226,8 @@ impl Checker {
         epoch: RegionEpoch,
     ) {
         let history = self.regions.entry(region).or_default();
-        // Each part by itself: of two histories, one may have more members changed, and the other
-        // more splits and merges.
+        // Track both counters separately: with two leaders, one may have changed more members, and
+        // the other made more splits.
         history.newest.version = history.newest.version.max(epoch.version);
         history.newest.conf_ver = history.newest.conf_ver.max(epoch.conf_ver);
         // Two leaders may have changed the region, each in its own way.
@@ -217,12 +235,13 @@ impl Checker {
         let last = self.epochs.insert((region, store), (peer, epoch));
         let went_back = |(id, last): (PeerId, RegionEpoch)| id == peer && epoch < last;
         if last.is_some_and(went_back) && !excused {
-            let what = format!("the epoch of region {region} went back on store {store}");
-            self.report(Broken::region(Invariant::EpochMonotone, region, what).on(store));
+            let message = format!("the epoch of region {region} went back on store {store}");
+            self.report(Broken::region(Invariant::EpochMonotone, region, message).on(store));
         }
     }
 
-    /// [`Invariant::JointByConfChange`], when a peer applies a change of members.
+    /// [`Invariant::JointByConfChange`]: only several changes at once enter a joint state, and only
+    /// an empty change leaves it.
     pub(crate) fn on_conf_change(
         &mut self,
         store: StoreId,
@@ -231,27 +250,27 @@ impl Checker {
         changes: &[PeerChange],
     ) {
         self.suspect_split_brain(after.id);
-        let lawful = match changes {
+        let is_valid = match changes {
             [] => before.in_joint_state() && !after.in_joint_state(),
             [_] => !before.in_joint_state() && !after.in_joint_state(),
             _ => !before.in_joint_state(),
         };
-        if !lawful {
+        if !is_valid {
             let (region, count) = (before.id, changes.len());
-            let what = format!(
+            let message = format!(
                 "{count} changes took region {region} into or out of a joint state on store {store}"
             );
-            self.report(Broken::region(Invariant::JointByConfChange, region, what).on(store));
+            self.report(Broken::region(Invariant::JointByConfChange, region, message).on(store));
         }
     }
 
-    /// A peer begins a new life with no epoch: [`Invariant::DestroyedStaysAway`].
+    /// [`Invariant::DestroyedStaysAway`]: a store never creates a peer again that it has destroyed.
     pub(crate) fn on_created(&mut self, region: RegionId, store: StoreId, peer: PeerId) {
         self.epochs.insert((region, store), (peer, RegionEpoch::default()));
         // Of two leaders, one may have removed a peer that the other has for a member.
         if self.destroyed.contains_key(&(store, peer)) && !self.expects_two_leaders(region) {
-            let what = format!("peer {peer} of region {region} returned on store {store}");
-            self.report(Broken::region(Invariant::DestroyedStaysAway, region, what).on(store));
+            let message = format!("peer {peer} of region {region} returned on store {store}");
+            self.report(Broken::region(Invariant::DestroyedStaysAway, region, message).on(store));
         }
     }
 
@@ -262,6 +281,6 @@ impl Checker {
 
     /// A disk is gone, and what it remembered with it.
     pub(crate) fn on_disk_lost(&mut self, store: StoreId) {
-        self.destroyed.retain(|(of, _), _| *of != store);
+        self.destroyed.retain(|(peer_store, _), _| *peer_store != store);
     }
 }

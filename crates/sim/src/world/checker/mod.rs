@@ -1,4 +1,7 @@
-//! What a run has broken, and what has been seen of it as far as the safety invariants need it.
+//! The invariant checker: remembers as much of a run as the safety invariants need, and collects
+//! their violations. A store is *given up* once it was a Tombstone or left out of an unsafe
+//! recovery.
+//! The checks themselves are in `history.rs`.
 
 mod history;
 
@@ -46,7 +49,8 @@ impl Checker {
         }
     }
 
-    /// A split or merge passes keys on. If their Region was replaced by force, so is the heir.
+    /// Records that a split or merge has moved keys. If two leaders are possible in their old
+    /// Region, they are in the new one too.
     pub(crate) fn on_keys_moved(&mut self, from: RegionId, to: RegionId) {
         if let Some(command) = self.edit_of(from) {
             self.on_edited(to, command);
@@ -55,14 +59,14 @@ impl Checker {
         }
     }
 
-    /// A recovery that counts on these stores replaces what it did not hear of: the others of the
-    /// cluster are given up, also those that PD does not know (yet).
+    /// Records that a recovery changes peers. All stores other than `reporting` count as replaced,
+    /// even those that PD does not know.
     pub(crate) fn on_recovery(
         &mut self,
         stores: impl Iterator<Item = StoreId>,
-        counted_on: &SortedSet<StoreId>,
+        reporting: &SortedSet<StoreId>,
     ) {
-        for store in stores.filter(|store| !counted_on.contains(store)) {
+        for store in stores.filter(|store| !reporting.contains(store)) {
             self.on_replaced(store);
         }
     }
@@ -126,10 +130,11 @@ impl Checker {
         &self.broken
     }
 
-    pub(crate) fn report(&mut self, broken: Broken) {
-        let is_edited = broken.region.is_some_and(|region| self.edited.contains_key(&region));
-        if !is_edited && !self.broken.contains(&broken) {
-            self.broken.push(broken);
+    /// Records a violation, unless it is known, or `tikv-ctl` has edited its Region.
+    pub(crate) fn report(&mut self, violation: Broken) {
+        let is_edited = violation.region.is_some_and(|region| self.edited.contains_key(&region));
+        if !is_edited && !self.broken.contains(&violation) {
+            self.broken.push(violation);
         }
     }
 
@@ -141,7 +146,7 @@ impl Checker {
     }
 
     /// Records what a check of the whole cluster found.
-    pub(crate) fn record(&mut self, found: Vec<Broken>) {
-        found.into_iter().for_each(|broken| self.report(broken));
+    pub(crate) fn record(&mut self, violations: Vec<Broken>) {
+        violations.into_iter().for_each(|violation| self.report(violation));
     }
 }

@@ -9,17 +9,17 @@ pub(crate) const PREPARE_MERGE: u8 = b'p';
 pub(crate) const COMMIT_MERGE: u8 = b'm';
 pub(crate) const ROLLBACK_MERGE: u8 = b'r';
 
-/// The source stops: it takes nothing any more but its rollback. Void at another epoch.
+/// Freezes the source: it then accepts only its rollback. Skipped at another epoch.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct PrepareMerge {
     pub(crate) epoch: RegionEpoch,
     /// Every member has the log up to the entry before this one.
     pub(crate) min_index: u64,
-    /// What it merges into; if that changes, the merge cannot be.
+    /// The target; if its epoch changes, the merge is rolled back.
     pub(crate) target: Region,
 }
 
-/// The target takes the source in. Void if the target has another epoch than when the source was
+/// The target absorbs the source. Skipped if the target has another epoch than when the source was
 /// prepared.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct CommitMerge {
@@ -32,7 +32,7 @@ pub(crate) struct CommitMerge {
     pub(crate) entries: Vec<Entry>,
 }
 
-/// The source goes on as before.
+/// Cancels the merge: the source accepts proposals again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct RollbackMerge {
     pub(crate) epoch: RegionEpoch,
@@ -50,8 +50,8 @@ impl PrepareMerge {
     }
 
     pub(crate) fn decode(bytes: &[u8]) -> PrepareMerge {
-        let mut from = Reader::of(bytes);
-        PrepareMerge { epoch: from.epoch(), min_index: from.number(), target: from.region() }
+        let mut reader = Reader::of(bytes);
+        PrepareMerge { epoch: reader.epoch(), min_index: reader.number(), target: reader.region() }
     }
 }
 
@@ -72,18 +72,20 @@ impl CommitMerge {
     }
 
     pub(crate) fn decode(bytes: &[u8]) -> CommitMerge {
-        let mut from = Reader::of(bytes);
-        let (epoch, source, commit) = (from.epoch(), from.region(), from.number());
-        let entries = from.list(|from| {
+        let mut reader = Reader::of(bytes);
+        let epoch = reader.epoch();
+        let source = reader.region();
+        let commit = reader.number();
+        let entries = reader.list(|reader| {
             let mut entry =
-                Entry { index: from.number(), term: from.number(), ..Default::default() };
-            entry.set_entry_type(match from.number() {
+                Entry { index: reader.number(), term: reader.number(), ..Default::default() };
+            entry.set_entry_type(match reader.number() {
                 0 => EntryType::EntryNormal,
                 1 => EntryType::EntryConfChange,
                 _ => EntryType::EntryConfChangeV2,
             });
-            entry.data = owned(from.bytes());
-            entry.context = owned(from.bytes());
+            entry.data = owned(reader.bytes());
+            entry.context = owned(reader.bytes());
             entry
         });
         CommitMerge { epoch, source, commit, entries }
@@ -99,8 +101,8 @@ impl RollbackMerge {
     }
 
     pub(crate) fn decode(bytes: &[u8]) -> RollbackMerge {
-        let mut from = Reader::of(bytes);
-        RollbackMerge { epoch: from.epoch(), commit: from.number() }
+        let mut reader = Reader::of(bytes);
+        RollbackMerge { epoch: reader.epoch(), commit: reader.number() }
     }
 }
 

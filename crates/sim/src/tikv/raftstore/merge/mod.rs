@@ -1,12 +1,12 @@
 //! Merging a region, the source, into its neighbour, the target. TiKV: `fsm/peer.rs:on_check_merge`
 //! and what follows there, `fsm/apply.rs:exec_commit_merge`.
 //!
-//! The source's leader proposes PrepareMerge; every peer that applies it stops taking anything
-//! new, and every two seconds looks at the target's peer beside it. While that is as it was, it
-//! offers it a CommitMerge, which the one that leads proposes. A peer that applies it first brings
-//! the source's peer beside it up to the PrepareMerge, with the log the entry carries, and takes
-//! its range; the source's peer is destroyed. If the target has changed meanwhile, the source's
-//! peers want their merge back, and when a quorum does, the leader proposes RollbackMerge.
+//! The source's leader proposes PrepareMerge. Every peer that applies it refuses further proposals,
+//! and every two seconds checks the target's peer on its own store. While the target is unchanged,
+//! it offers that peer a CommitMerge, which the target's leader proposes. A target peer applies it
+//! by catching the local source peer up to the PrepareMerge, with the log that the entry carries,
+//! taking over its range and destroying it. If the target has changed meanwhile, the source's peers
+//! ask for a rollback, and when a quorum does, the leader proposes RollbackMerge.
 
 pub(super) mod entries;
 mod target;
@@ -35,11 +35,11 @@ const MERGE_CHECK: u64 = 2 * SECOND;
 /// The most entries that a member may lack for its region to be merged. TiKV: `merge-max-log-gap`.
 const MAX_LOG_GAP: u64 = 10;
 
-/// What a source's disk says of its merge. kvproto: `raft_serverpb.MergeState`.
+/// The persistent state of a merge, on its source. kvproto: `raft_serverpb.MergeState`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct MergeState {
     min_index: u64,
-    /// The target as it has to be.
+    /// The target as it was when the merge was prepared.
     pub(crate) target: Region,
     /// The index of the PrepareMerge.
     pub(crate) commit: u64,
@@ -48,7 +48,7 @@ pub(crate) struct MergeState {
 /// What a peer keeps in memory of merges.
 #[derive(Debug, Default)]
 pub(super) struct Merging {
-    /// As a source's leader: who wants the merge rolled back.
+    /// As a source's leader: the members that have asked for a rollback.
     want_rollback: SortedSet<PeerId>,
     /// As a target: the CommitMerge that waits for the source's peer on this store.
     pub(super) waits_for: Option<Box<CommitMerge>>,
@@ -57,7 +57,7 @@ pub(super) struct Merging {
 }
 
 impl PeerFsm {
-    /// Where its region is to go, if it is being merged.
+    /// The target region, if this peer's region is the source of a merge.
     pub fn merging_into(&self) -> Option<RegionId> {
         self.merge_state().map(|state| state.target.id)
     }
@@ -66,15 +66,15 @@ impl PeerFsm {
         self.node.store().merging.as_ref()
     }
 
-    /// Whether its log holds a CommitMerge that is not committed: unsafe recovery has such
-    /// regions led first. TiKV: `unsafe_recovery_fill_out_report`.
+    /// Whether the log holds an uncommitted CommitMerge. Unsafe recovery gives such regions their
+    /// force leaders first. TiKV: `unsafe_recovery_fill_out_report`.
     pub(super) fn has_commit_merge(&self) -> bool {
         let log = self.node.store();
         let mut uncommitted = log.entries_from(log.hard_state.commit + 1);
         uncommitted.any(|entry| Proposal::is_commit_merge(&entry.data))
     }
 
-    /// Proposes to merge into `target`, which its store has a peer of that agrees.
+    /// Proposes to merge into `target`. The store has checked `target` against its own peer of it.
     pub(super) fn propose_prepare_merge(
         &mut self,
         target: &Region,
@@ -82,14 +82,18 @@ impl PeerFsm {
         ctx: &mut Context,
     ) {
         let region = self.region();
-        let is_fit = region.is_next_to(target) && region.is_on_stores_of(target);
         // TiKV does not merge regions whose peers are on different stores: each store merges its
         // own two peers, without moving data. PD's operator has moved them together before.
+        let can_merge = region.is_next_to(target) && region.is_on_stores_of(target);
         let may_propose = self.is_leader()
             && self.force_leader.is_none()
             && self.merge_state().is_none()
             && !self.awaits_new_epoch();
-        let Some(min_index) = self.min_index().filter(|_| is_fit && may_propose) else { return };
+        if !can_merge || !may_propose {
+            return;
+        }
+        let Some(min_index) = self.min_index() else { return };
+
         let epoch = region.epoch;
         let entry = PrepareMerge { epoch, min_index, target: target.clone() };
         self.propose_entry(&Proposal::PrepareMerge(entry), cause, ctx);
@@ -98,14 +102,14 @@ impl PeerFsm {
     fn propose_entry(&mut self, entry: &Proposal, cause: Option<EventId>, ctx: &mut Context) {
         self.wake(ctx);
         let bytes = entry.encode();
-        // What cannot be proposed now, PD or the next check asks for again.
+        // If the proposal is dropped, PD or the next merge check asks again.
         if self.drive(ctx, |node| node.propose(Vec::new(), bytes)).is_ok() {
             self.change_cause = cause;
         }
     }
 
-    /// The first entry that some member may lack; `None` while members are too far behind, or lack
-    /// what changes more than data. TiKV: `peer.rs:pre_propose_prepare_merge`.
+    /// The first entry that some member may lack. `None` if the merge has to wait, because a member
+    /// is too far behind or lacks an admin command. TiKV: `peer.rs:pre_propose_prepare_merge`.
     fn min_index(&self) -> Option<u64> {
         let (matched, committed) = self.min_progress()?;
         let last = self.last_index();
@@ -114,26 +118,33 @@ impl PeerFsm {
         if matched == 0 || committed == 0 || matched + MAX_LOG_GAP < last {
             return None;
         }
-        let mut lacked = self.node.store().entries_from(committed + 1);
+
         // A change of members or range that some member has not applied could make its source
         // differ from the others'.
-        let is_data = lacked.all(|entry| {
+        let mut lacked = self.node.store().entries_from(committed + 1);
+        let lacks_only_data = lacked.all(|entry| {
             entry.get_entry_type() == EntryType::EntryNormal && Proposal::is_data(&entry.data)
         });
-        (is_data && last <= committed + 2 * MAX_LOG_GAP).then_some(matched + 1)
+        if !lacks_only_data || last > committed + 2 * MAX_LOG_GAP {
+            return None;
+        }
+        Some(matched + 1)
     }
 
-    /// What every member has, and knows to be committed; `None` while one gets a snapshot.
+    /// The lowest matched index and the lowest commit index among the members; `None` while one is
+    /// receiving a snapshot.
     /// TiKV: `peer.rs:get_min_progress`.
     fn min_progress(&self) -> Option<(u64, u64)> {
-        let all = || self.node.raft.prs().iter().map(|(_, progress)| progress);
-        let has_snapshot = all().any(|progress| progress.state == raft::ProgressState::Snapshot);
-        let matched = all().map(|progress| progress.matched).min().unwrap_or(0);
-        let committed = all().map(|progress| progress.committed_index).min().unwrap_or(0);
-        (!has_snapshot).then_some((matched.max(committed), committed))
+        let members = || self.node.raft.prs().iter().map(|(_, progress)| progress);
+        if members().any(|progress| progress.state == raft::ProgressState::Snapshot) {
+            return None;
+        }
+        let matched = members().map(|progress| progress.matched).min().unwrap_or(0);
+        let committed = members().map(|progress| progress.committed_index).min().unwrap_or(0);
+        Some((matched.max(committed), committed))
     }
 
-    /// The region is prepared for its merge: from here on it takes only the rollback.
+    /// Applies PrepareMerge: from here on the region accepts no proposal but the rollback.
     /// TiKV: `fsm/apply.rs:exec_prepare_merge`, `fsm/peer.rs:on_ready_prepare_merge`.
     pub(super) fn apply_prepare_merge(
         &mut self,
@@ -144,17 +155,21 @@ impl PeerFsm {
         if entry.epoch != self.region().epoch {
             return;
         }
+
         let mut region = (**self.region()).clone();
         region.epoch.version += 1;
-        // So that no change of membership that was proposed before can follow.
+        // Invalidates any change of membership that was proposed before.
         region.epoch.conf_ver += 1;
+
         // The target's leader offers the log from `min_index` up to here to every peer of the
         // source.
-        let (commit, target) = (self.applied_index(), entry.target.id);
+        let commit = self.applied_index();
+        let target = entry.target.id;
         let PrepareMerge { min_index, target: expected, epoch: _ } = entry;
         let state = MergeState { min_index, target: expected, commit };
         self.node.mut_store().merging = Some(Arc::new(state));
         let region = self.change_range(region, ctx);
+
         if self.is_leader() {
             let cause = self.change_cause.take().or(self.cause);
             let store = self.store();
@@ -169,7 +184,7 @@ impl PeerFsm {
         ctx.schedule(MERGE_CHECK, Scheduled::MergeCheck(self.timer()));
     }
 
-    /// The region, with another range or version, goes to disk.
+    /// Persists the region with its new range or version, and returns it.
     pub(super) fn change_range(&mut self, region: Region, ctx: &mut Context) -> Arc<Region> {
         let region = Arc::new(region);
         self.node.mut_store().region = region.clone();
@@ -184,11 +199,13 @@ impl PeerFsm {
         let low = state.min_index.max(matched + 1);
         let log = self.node.store().entries_from(low);
         let entries = log.take_while(|entry| entry.index <= state.commit).cloned().collect();
-        let (epoch, source) = (state.target.epoch, (**self.region()).clone());
+        let epoch = state.target.epoch;
+        let source = (**self.region()).clone();
         Some(CommitMerge { epoch, source, commit: state.commit, entries })
     }
 
-    /// The merge cannot be any more: the target has changed.
+    /// Asks for a rollback, because the target has changed. A voter tells its leader, and the
+    /// leader proposes RollbackMerge once a quorum has asked.
     fn want_rollback(&mut self, ctx: &mut Context, out: &mut Outbox) {
         let Some(commit) = self.merge_state().map(|state| state.commit) else { return };
         // One peer may see a newer target than the others do. Only when a quorum does can no
@@ -222,14 +239,14 @@ impl PeerFsm {
         has_quorum_without(self.region(), &others)
     }
 
-    /// A member wants the merge rolled back that was prepared at this index.
+    /// Counts a member's request to roll back the merge that was prepared at index `commit`.
     pub(super) fn on_want_rollback(&mut self, from: PeerId, commit: u64) {
         if self.is_leader() && self.merge_state().is_some_and(|state| state.commit == commit) {
             self.merging.want_rollback.insert(from);
         }
     }
 
-    /// The source goes on as before, with a new version, so that a second rollback does nothing.
+    /// Applies RollbackMerge. The version grows, so that a second rollback does nothing.
     /// TiKV: `fsm/apply.rs:exec_rollback_merge`, `fsm/peer.rs:on_ready_rollback_merge`.
     pub(super) fn apply_rollback_merge(
         &mut self,
@@ -237,19 +254,22 @@ impl PeerFsm {
         ctx: &mut Context,
         out: &mut Outbox,
     ) {
-        let is_this = self.merge_state().is_some_and(|state| state.commit == entry.commit);
-        if entry.epoch != self.region().epoch || !is_this {
+        let is_current_merge = self.merge_state().is_some_and(|state| state.commit == entry.commit);
+        if entry.epoch != self.region().epoch || !is_current_merge {
             return;
         }
+
         let target = self.end_merge();
         let mut region = (**self.region()).clone();
         region.epoch.version += 1;
         let id = region.id;
         let region = self.change_range(region, ctx);
+
         if self.is_leader() {
-            let target = target.and_then(|target| ctx.events.latest(Subject::Members(target)));
-            let causes = ctx.events.latest(Subject::Members(id)).into_iter().chain(target);
-            let causes: Vec<EventId> = causes.collect();
+            let target_change =
+                target.and_then(|target| ctx.events.latest(Subject::Members(target)));
+            let source_change = ctx.events.latest(Subject::Members(id));
+            let causes: Vec<EventId> = source_change.into_iter().chain(target_change).collect();
             let store = self.store();
             ctx.emit(EventKind::MergeRolledBack { region, store }, causes);
             self.wake(ctx);
@@ -257,8 +277,8 @@ impl PeerFsm {
         }
     }
 
-    /// Forgets its own merge, and returns what it was to go into. A snapshot ends it as well: it
-    /// comes only from a leader that is in none.
+    /// Clears the merge state, and returns the target's id. A snapshot ends a merge as well, since
+    /// a merging leader sends none.
     fn end_merge(&mut self) -> Option<RegionId> {
         self.merging.want_rollback.clear();
         self.node.mut_store().merging.take().map(|state| state.target.id)
@@ -266,18 +286,21 @@ impl PeerFsm {
 }
 
 impl super::Store {
-    /// The merge check of a source's peer is due.
+    /// Runs a source peer's periodic merge check, and schedules the next while the merge lasts.
     pub(crate) fn on_merge_check(&mut self, timer: Timer, ctx: &mut Context) {
-        let there = self.peer(timer.region).filter(|peer| peer.serial == timer.serial);
-        if let Some(peer) = there.filter(|peer| peer.merge_state().is_some()) {
+        if let Some(peer) = self.peer(timer.region)
+            && peer.serial == timer.serial
+            && peer.merge_state().is_some()
+        {
             peer.arm_merge_check(ctx);
             self.check_merge(timer.region, ctx);
             self.check_plan(ctx);
         }
     }
 
-    /// Looks at the target beside a source: whether it waits for the source, may be offered it, or
-    /// has changed. TiKV: `fsm/peer.rs:{on_check_merge, schedule_merge}`.
+    /// Advances a merge by the state of the target's peer on this store: catches the source up,
+    /// offers a CommitMerge or asks for a rollback.
+    /// TiKV: `fsm/peer.rs:{on_check_merge, schedule_merge}`.
     pub(super) fn check_merge(&mut self, source: RegionId, ctx: &mut Context) {
         let Some(peer) = self.peer(source) else { return };
         let Some(state) = peer.merge_state().cloned() else { return };
@@ -285,6 +308,7 @@ impl super::Store {
         if target.is_some_and(|target| target.awaits_source(source)) {
             return self.catch_up_source(state.target.id, ctx);
         }
+
         let offer = match self.standing(&state.target) {
             Standing::AsExpected => peer.commit_merge(),
             Standing::Behind => return,
@@ -301,18 +325,20 @@ impl super::Store {
     /// How the target's peer here compares with what the merge was prepared for.
     /// TiKV: `fsm/peer.rs:validate_merge_peer`.
     fn standing(&self, expected: &Region) -> Standing {
-        let here = self.peer(expected.id).map(|peer| peer.region().epoch);
-        let Some(here) = here else {
+        let Some(local_epoch) = self.peer(expected.id).map(|peer| peer.region().epoch) else {
+            // The target's peer was destroyed, or has yet to be created.
             let tombstone = self.tombstones.get(&expected.id);
-            let me = expected.peer_on(self.id()).map(|peer| peer.id);
+            let expected_id = expected.peer_on(self.id()).map(|peer| peer.id);
             let is_gone = tombstone.is_some_and(|tombstone| {
-                expected.epoch.is_stale_beside(tombstone.region.epoch) || Some(tombstone.id) == me
+                expected.epoch.is_stale_beside(tombstone.region.epoch)
+                    || Some(tombstone.id) == expected_id
             });
             return if is_gone { Standing::Changed } else { Standing::Behind };
         };
-        if expected.epoch.is_stale_beside(here) {
+
+        if expected.epoch.is_stale_beside(local_epoch) {
             Standing::Changed
-        } else if here.is_stale_beside(expected.epoch) {
+        } else if local_epoch.is_stale_beside(expected.epoch) {
             Standing::Behind
         } else {
             Standing::AsExpected
@@ -320,11 +346,11 @@ impl super::Store {
     }
 }
 
-/// See [`super::Store::standing`].
+/// How the target's peer on a store compares with the target that a merge was prepared for.
 enum Standing {
     AsExpected,
-    /// It has yet to apply what made it so, or is not there yet.
+    /// The peer has yet to reach the expected epoch, or to be created.
     Behind,
-    /// It is newer, or gone: the merge cannot be any more.
+    /// The peer is newer, or destroyed: the merge is no longer possible.
     Changed,
 }

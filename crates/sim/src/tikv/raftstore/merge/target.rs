@@ -1,5 +1,5 @@
-//! The target's side of a merge: proposing and applying CommitMerge, and the end of the source's
-//! peer, also where the target comes by snapshot.
+//! The target's side of a merge: proposing and applying CommitMerge, and destroying the source's
+//! peer, also when the merged target arrives as a snapshot.
 
 use std::sync::Arc;
 
@@ -15,17 +15,18 @@ use crate::tikv::raftstore::proposal::Proposal;
 use crate::world::context::Context;
 use crate::world::network::{Body, Envelope};
 
-/// A source that a target's peer has taken in.
+/// A source that the target's peer has absorbed, and that the store now has to destroy.
 #[derive(Debug)]
 pub(crate) struct Merged {
     source: RegionId,
-    /// The target before.
+    /// The target before the merge.
     target: Arc<Region>,
     cause: Option<EventId>,
 }
 
 impl PeerFsm {
-    /// Takes up the offer of a source beside it, if it leads and is as the source expects.
+    /// Proposes the CommitMerge that a source on this store offers, if this peer leads the target
+    /// and has the epoch that the source expects.
     pub(super) fn propose_commit_merge(
         &mut self,
         offer: &CommitMerge,
@@ -33,12 +34,12 @@ impl PeerFsm {
         out: &mut Outbox,
     ) {
         let region = self.region();
-        let is_fit = region.is_next_to(&offer.source) && region.is_on_stores_of(&offer.source);
+        let can_merge = region.is_next_to(&offer.source) && region.is_on_stores_of(&offer.source);
         let may_propose = self.is_leader()
             && self.force_leader.is_none()
             && self.merge_state().is_none()
             && !self.awaits_new_epoch();
-        if offer.epoch == region.epoch && is_fit && may_propose {
+        if offer.epoch == region.epoch && can_merge && may_propose {
             let cause = ctx.events.latest(Subject::Members(offer.source.id));
             self.propose_entry(&Proposal::CommitMerge(offer.clone()), cause, ctx);
             self.handle_ready(ctx, out);
@@ -47,10 +48,11 @@ impl PeerFsm {
 
     /// Whether applying waits for this source's peer on the same store.
     pub(super) fn awaits_source(&self, source: RegionId) -> bool {
-        self.merging.waits_for.as_ref().is_some_and(|wanted| wanted.source.id == source)
+        self.merging.waits_for.as_ref().is_some_and(|merge| merge.source.id == source)
     }
 
-    /// Whether this entry can be applied: a CommitMerge has to wait for the source's peer here.
+    /// Whether this entry can be applied now. A CommitMerge first has to wait for the source's peer
+    /// on this store, so this asks the store to catch that peer up.
     pub(in crate::tikv::raftstore) fn is_applicable(
         &mut self,
         entry: &Entry,
@@ -63,6 +65,7 @@ impl PeerFsm {
         if merge.epoch != self.region().epoch {
             return true;
         }
+
         // The target takes over the source's data as this store has it, so the source's peer here
         // has to apply everything up to its PrepareMerge first. TiKV:
         // `fsm/apply.rs:exec_commit_merge`, WaitSourceMergeState.
@@ -71,37 +74,44 @@ impl PeerFsm {
         false
     }
 
-    /// The source's log up to its PrepareMerge, as the target's entry has it: appended without a
-    /// leader, and committed. TiKV: `peer.rs:maybe_append_merge_entries`.
+    /// Catches a source peer up to its PrepareMerge: appends and commits the entries that the
+    /// CommitMerge carries, without a leader. TiKV: `peer.rs:maybe_append_merge_entries`.
     fn catch_up(&mut self, merge: &CommitMerge, ctx: &mut Context, out: &mut Outbox) {
-        let (committed, last) = (self.commit_index(), self.last_index());
+        let committed = self.commit_index();
+        let last = self.last_index();
         if merge.commit <= committed {
             return;
         }
         let entries: Vec<Entry> =
-            merge.entries.iter().filter(|entry| committed < entry.index).cloned().collect();
-        let before = entries.first().map_or(merge.commit, |first| first.index - 1);
-        if last < before {
+            merge.entries.iter().filter(|entry| entry.index > committed).cloned().collect();
+        let previous = entries.first().map_or(merge.commit, |first| first.index - 1);
+
+        if previous > last {
             // The log has a gap that nothing can fill: raft-rs panics.
             let unstable = &self.node.raft.raft_log.unstable;
-            let (from, to) = (unstable.offset, unstable.offset + unstable.entries.len() as u64);
+            let from = unstable.offset;
+            let to = from + unstable.entries.len() as u64;
             let error = match entries.first() {
                 Some(first) => {
                     format!("unstable.slice[{from}, {}] out of bound[{from}, {to}]", first.index)
                 }
-                None => format!("to_commit {before} is out of range [last_index {last}]"),
+                None => format!("to_commit {previous} is out of range [last_index {last}]"),
             };
             return self.panic(&error, ctx);
         }
+
         self.drive(ctx, |node| {
             let raft = &mut node.raft;
-            if let Some(term) = entries.last().map(|entry| entry.term).filter(|t| raft.term < *t) {
-                raft.become_follower(term, raft::INVALID_ID);
+            if let Some(newest) = entries.last()
+                && newest.term > raft.term
+            {
+                raft.become_follower(newest.term, raft::INVALID_ID);
             }
-            let term = raft.raft_log.term(before).expect("it is in the log, as was just seen");
-            match entries.is_empty() {
-                true => raft.raft_log.commit_to(merge.commit),
-                false => drop(raft.raft_log.maybe_append(before, term, merge.commit, &entries)),
+            let term = raft.raft_log.term(previous).expect("it is in the log, as was just seen");
+            if entries.is_empty() {
+                raft.raft_log.commit_to(merge.commit);
+            } else {
+                raft.raft_log.maybe_append(previous, term, merge.commit, &entries);
             }
         });
         self.handle_ready(ctx, out);
@@ -115,8 +125,8 @@ impl PeerFsm {
         self.handle_ready(ctx, out);
     }
 
-    /// The source's range is this region's. Its version passes both, so that PD lets it replace
-    /// the source. TiKV: `fsm/apply.rs:exec_commit_merge`, `fsm/peer.rs:on_ready_commit_merge`.
+    /// Applies CommitMerge: extends this region by the source's range.
+    /// TiKV: `fsm/apply.rs:exec_commit_merge`, `fsm/peer.rs:on_ready_commit_merge`.
     pub(in crate::tikv::raftstore) fn apply_commit_merge(
         &mut self,
         merge: &CommitMerge,
@@ -127,7 +137,9 @@ impl PeerFsm {
         if merge.epoch != self.region().epoch {
             return;
         }
-        let (target, source) = (self.region().clone(), &merge.source);
+
+        let target = self.region().clone();
+        let source = &merge.source;
         let mut region = (*target).clone();
         // The new version is above both old ones, so that PD and clients take the merged region for
         // newer than the source.
@@ -139,13 +151,14 @@ impl PeerFsm {
         }
         let region = self.change_range(region, ctx);
         ctx.checker.on_keys_moved(source.id, region.id);
+
         let mut cause = ctx.events.latest(Subject::Members(source.id));
         if self.is_leader() {
-            let why = self.change_cause.take().into_iter().chain(cause);
+            let mut causes: Vec<EventId> =
+                self.change_cause.take().into_iter().chain(cause).collect();
+            causes.dedup();
             let (source, store) = (source.id, self.store());
-            let mut why: Vec<EventId> = why.collect();
-            why.dedup();
-            cause = Some(ctx.emit(EventKind::RegionsMerged { region, source, store }, why));
+            cause = Some(ctx.emit(EventKind::RegionsMerged { region, source, store }, causes));
             ctx.merged_away.push(source);
             self.wake(ctx);
             self.heartbeat(ctx, out);
@@ -155,8 +168,9 @@ impl PeerFsm {
 }
 
 impl Store {
-    /// Brings the source's peer here to its PrepareMerge, and lets the target go on. Without such
-    /// a peer the target waits for ever, as in TiKV: `fsm/peer.rs:on_catch_up_logs_for_merge`.
+    /// Catches the source's peer here up to its PrepareMerge, and lets the target go on applying.
+    /// Without such a peer the target waits for ever, as in TiKV:
+    /// `fsm/peer.rs:on_catch_up_logs_for_merge`.
     pub(in crate::tikv::raftstore) fn catch_up_source(
         &mut self,
         target: RegionId,
@@ -166,38 +180,41 @@ impl Store {
         let Some(merge) = waiting.cloned() else { return };
         let (source, commit) = (merge.source.id, merge.commit);
         let Some(peer) = self.peer(source) else { return };
+
         // The source's peer here lacks entries. Its leader may be gone with the merge already, so
         // it takes them from the target's entry.
         if peer.merge_state().is_none_or(|state| state.commit != commit) {
             // When it has applied its PrepareMerge, it looks at the target, and comes back here.
             return self.with_peer(source, ctx, |peer, ctx, out| peer.catch_up(&merge, ctx, out));
         }
+
         if **peer.region() != merge.source {
             let (store, region) = (self.id(), source);
             let cause = ctx.events.latest(Subject::Members(source));
-            let version = |region: &Region| {
+            let describe = |region: &Region| {
                 let (id, epoch) = (region.id, region.epoch);
                 let (conf_ver, version) = (epoch.conf_ver, epoch.version);
                 format!("id: {id} region_epoch {{ conf_ver: {conf_ver} version: {version} }}")
             };
             // TiKV: `fsm/apply.rs:exec_commit_merge`. It prints the keys and the peers as well.
-            let (merged, own) = (version(&merge.source), version(peer.region()));
-            let message = format!("source_region {merged} not match exist region {own}");
+            let (expected, existing) = (describe(&merge.source), describe(peer.region()));
+            let message = format!("source_region {expected} not match exist region {existing}");
             ctx.emit(EventKind::StorePanicked { store, region, message }, cause);
             return ctx.panicked.push(store);
         }
-        let source = self.peer(source);
-        if let Some((size, rows)) = source.map(|p| (p.size_mib, p.node.store().rows.clone()))
-            && let Some(peer) = self.peers.get_mut(&target)
-        {
-            peer.size_mib += size;
+
+        // The target takes over the source's data.
+        let size_mib = peer.size_mib;
+        let rows = peer.node.store().rows.clone();
+        if let Some(target_peer) = self.peers.get_mut(&target) {
+            target_peer.size_mib += size_mib;
             self.measured_mib = None;
-            peer.node.mut_store().rows.take_in(rows);
+            target_peer.node.mut_store().rows.take_in(rows);
         }
         self.with_peer(target, ctx, PeerFsm::on_source_ready);
     }
 
-    /// The source's peer ends; the disk remembers what it went into.
+    /// Destroys the source's peer, and records the merge target in its tombstone.
     pub(in crate::tikv::raftstore) fn destroy_merged(&mut self, merged: Merged, ctx: &mut Context) {
         let Merged { source, target, cause } = merged;
         self.destroy(source, DestroyReason::Merged, cause, ctx);
@@ -206,21 +223,23 @@ impl Store {
         }
     }
 
-    /// A message for a peer that was merged away here: the sender learns that its region is no
-    /// more. TiKV: `fsm/store.rs:check_msg`, "merged peer receives a stale message".
+    /// If the message is for a peer that was merged away here, tells the sender so and returns
+    /// true. TiKV: `fsm/store.rs:check_msg`, "merged peer receives a stale message".
     pub(in crate::tikv::raftstore) fn answer_for_merged(
         &mut self,
         envelope: &Envelope,
         ctx: &mut Context,
     ) -> bool {
         let region = envelope.region;
-        let tombstone = self.tombstones.get(&region).filter(|_| !self.peers.contains_key(&region));
-        let Some(target) = tombstone.and_then(|tombstone| tombstone.merged_into.clone()) else {
+        let Some(tombstone) = self.tombstones.get(&region) else { return false };
+        if self.peers.contains_key(&region) {
             return false;
-        };
-        let Some(epoch) = tombstone.map(|tombstone| tombstone.region.epoch) else { return false };
-        let is_member =
-            tombstone.is_some_and(|tombstone| tombstone.region.peer(envelope.from.id).is_some());
+        }
+        let Some(target) = tombstone.merged_into.clone() else { return false };
+
+        // A sender that was no member at the time of the merge only has to destroy itself.
+        let epoch = tombstone.region.epoch;
+        let is_member = tombstone.region.peer(envelope.from.id).is_some();
         let body = if is_member { Body::MergedInto(target) } else { Body::Gc };
         let mut out = Outbox::default();
         out.messages.push(Box::new(Envelope {
@@ -237,8 +256,8 @@ impl Store {
         true
     }
 
-    /// Word that a region was merged, for its peer here. It ends if the target's peer is beyond
-    /// that merge; if not, the target will take it in by its log, or by a snapshot.
+    /// Handles the news that a peer's region was merged into `target`. The peer is destroyed if the
+    /// target here is already past that merge; otherwise the target's log or snapshot absorbs it.
     /// TiKV: `fsm/peer.rs:need_gc_merge`.
     pub(in crate::tikv::raftstore) fn on_merged_into(
         &mut self,
@@ -251,19 +270,20 @@ impl Store {
             return;
         }
         self.merge_targets.insert(source, target.clone());
-        let here = self.peer(target.id).filter(|peer| peer.is_initialized());
+
+        let target_peer = self.peer(target.id).filter(|peer| peer.is_initialized());
         let tombstone = self.tombstones.get(&target.id).map(|tombstone| &tombstone.region);
-        let known = here.map(PeerFsm::region).or(tombstone);
-        let is_beyond = known.is_some_and(|known| target.epoch.is_stale_beside(known.epoch));
-        if is_beyond {
+        let known = target_peer.map(PeerFsm::region).or(tombstone);
+        let is_past_merge = known.is_some_and(|known| target.epoch.is_stale_beside(known.epoch));
+        if is_past_merge {
             let (target, cause) = (target.clone(), envelope.cause);
             self.destroy_merged(Merged { source, target, cause }, ctx);
             self.check_plan(ctx);
         }
     }
 
-    /// Whether a peer of another region whose keys `range` has is one that it has taken in, as
-    /// this store has been told.
+    /// Whether this store was told that `source` is merged into `range`'s region, and `range` is
+    /// that region after the merge.
     pub(in crate::tikv::raftstore) fn is_merged_into(
         &self,
         source: RegionId,
@@ -274,17 +294,19 @@ impl Store {
         })
     }
 
-    /// A snapshot of a region has been applied: sources that it has taken in end.
+    /// After a snapshot of `range` is applied, destroys the merged sources that it overlaps.
     pub(in crate::tikv::raftstore) fn destroy_merged_by_snapshot(
         &mut self,
         range: &Region,
         cause: Option<EventId>,
         ctx: &mut Context,
     ) {
-        let is_new = |peer: &PeerFsm| peer.is_initialized() && peer.region().epoch == range.epoch;
-        if !self.peer(range.id).is_some_and(is_new) {
+        let has_snapshot =
+            |peer: &PeerFsm| peer.is_initialized() && peer.region().epoch == range.epoch;
+        if !self.peer(range.id).is_some_and(has_snapshot) {
             return;
         }
+
         let overlaps = |peer: &&PeerFsm| {
             peer.region_id() != range.id && peer.is_initialized() && peer.region().overlaps(range)
         };
