@@ -1,5 +1,6 @@
 //! Lessons, drills, the judge, and the answers of a class.
 
+mod exercises;
 mod author;
 mod class;
 mod drills;

@@ -4,6 +4,7 @@ use cluster_files::{Reader, Snapshot};
 use diagnosis::before::{Gate, Intent, Safety};
 use diagnosis::cure::commands::PlannedCommand;
 use diagnosis::report::{json, lines};
+use expect_test::expect;
 use sim::Release;
 use sim::health::{Code, Health};
 use tests::console::type_line;
@@ -71,11 +72,8 @@ fn each_case_says_what_helps_and_nothing_that_misleads() {
         ("recovery-emptied", "ADMIN CHECK TABLE", "remove-failed-stores 1"),
         ("operator-pod-down", "kubectl describe pod -n db basic-tikv-2", "tiup"),
         ("pd-member-down", "tiup cluster start prod -N", "CLUSTER_NAME"),
-        ("duplicated-address", "check that the data disk is mounted", "use another port"),
-        ("erased-disks", "pd-ctl store delete 6", "use another port"),
         ("erased-store-8.5.8", "tikv#17875 is fixed in no release", "fixed in 8.5.8"),
         ("pd-5753", "6.5.0 has the fix", "It ends by itself"),
-        ("tikv-10708", "space_placeholder_file", "Never delete files"),
         ("leftover-rule", "config/rule/tiflash/table-101-r", "scale-out"),
         ("stale-region", "raft region -r", "remove-failed-stores 1"),
         ("slow-voter", "scheduler add evict-leader-scheduler 3", "Do not run `unsafe"),
@@ -102,6 +100,40 @@ fn each_case_says_what_helps_and_nothing_that_misleads() {
             printed(&input)
         );
     }
+}
+
+/// Every step of every cure in a case's report, under the code of its finding.
+fn cure_steps(name: &str) -> String {
+    let input = case(name);
+    let mut text = String::new();
+    for finding in exam::report(&input).findings {
+        for cure in &finding.cures {
+            text += &format!("{:?}:\n", finding.code);
+            for step in &cure.steps {
+                text += &format!("  {step:?}\n");
+            }
+        }
+    }
+    text
+}
+
+/// Starting the node on another port would register an empty store beside the one with the data.
+#[test]
+fn a_node_with_a_duplicated_address_first_gets_its_disk_back() {
+    assert!(printed(&case("duplicated-address")).contains("check that the data disk is mounted"));
+    expect![[""]].assert_eq(&cure_steps("duplicated-address"));
+}
+
+#[test]
+fn a_store_with_an_erased_disk_is_deleted() {
+    assert!(printed(&case("erased-disks")).contains("pd-ctl store delete 6"));
+    expect![[""]].assert_eq(&cure_steps("erased-disks"));
+}
+
+#[test]
+fn a_full_disk_is_freed_before_its_store_starts() {
+    assert!(printed(&case("tikv-10708")).contains("space_placeholder_file"));
+    expect![[""]].assert_eq(&cure_steps("tikv-10708"));
 }
 
 #[test]

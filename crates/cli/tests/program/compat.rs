@@ -101,10 +101,20 @@ fn command_lines_keep_their_exit_statuses_and_json_fields() -> Result<()> {
 
 #[test]
 fn command_lines_of_89868bde_keep_their_exit_statuses_and_json_fields() -> Result<()> {
-    let folder = fixtures("89868bde");
+    check_command_table("89868bde", 16)
+}
+
+#[test]
+fn command_lines_of_079480ee_keep_their_exit_statuses_and_json_fields() -> Result<()> {
+    check_command_table("079480ee", 22)
+}
+
+/// Runs each line of a commit's `commands.tsv`, which must have `count` of them.
+fn check_command_table(commit: &str, count: usize) -> Result<()> {
+    let folder = fixtures(commit);
     let table = fs::read_to_string(folder.join("commands.tsv"))?;
-    let rows = Vec::from_iter(table.lines().skip(1).map(|row| Vec::from_iter(row.split('\t'))));
-    assert_eq!(rows.len(), 16);
+    let rows: Vec<Vec<&str>> = table.lines().skip(1).map(|row| row.split('\t').collect()).collect();
+    assert_eq!(rows.len(), count);
     let mut faults = Vec::new();
     for row in rows {
         let [command, status, file] = row[..] else { bail!("not three columns: {row:?}") };
@@ -115,7 +125,7 @@ fn command_lines_of_89868bde_keep_their_exit_statuses_and_json_fields() -> Resul
         }
         promised.insert(format!("exit {status}"));
         let line = command.strip_prefix("regionscope ").context("it calls the program")?;
-        faults.extend(broken_promises("89868bde", line, &promised)?);
+        faults.extend(broken_promises(commit, line, &promised)?);
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));
     Ok(())
@@ -208,7 +218,7 @@ fn a_masked_file_holds_the_same_cluster() -> Result<()> {
 
 #[test]
 fn a_snapshot_and_its_masked_file_hold_the_same_cluster() -> Result<()> {
-    for folder in ["89ff3086", "89868bde"].map(fixtures) {
+    for folder in ["89ff3086", "89868bde", "079480ee"].map(fixtures) {
         for input in ["snapshot", "masked.txt"] {
             let place = folder.join(input).display().to_string();
             let plan = json_of(&folder, &format!("plan {input} --json"))?;
@@ -248,6 +258,33 @@ fn a_member_of_pd_is_down_in_the_snapshot_and_the_masked_file_of_89868bde() -> R
 }
 
 #[test]
+fn the_masked_files_of_079480ee_have_the_findings_of_their_originals() -> Result<()> {
+    let all = [
+        "no-majority",
+        "pd-member-down",
+        "store-down",
+        "few-replicas",
+        "store-panic",
+        "tool-error",
+        "out-of-scope",
+    ];
+    let in_display = ["pd-member-down", "store-down"];
+    for (input, expected, has_addresses) in [
+        ("snapshot tools-output", &all[..], true),
+        ("masked.txt", &all, false),
+        ("tools-output/display.txt", &in_display, true),
+        ("masked-display.txt", &in_display, false),
+    ] {
+        let report = json_of(&fixtures("079480ee"), &format!("diagnose {input} --json"))?;
+        let findings = report["findings"].as_array().context("it lists findings")?;
+        let codes: Vec<_> = findings.iter().map(|finding| &finding["code"]).collect();
+        assert_eq!(json!(codes), json!(expected), "{input}");
+        assert_eq!(report.to_string().contains("10.0."), has_addresses, "{report}");
+    }
+    Ok(())
+}
+
+#[test]
 fn an_own_lesson_passes_its_check_and_judges_its_answer() -> Result<()> {
     let folder = fixtures("89ff3086");
     let link = fs::read_to_string(folder.join("own-lesson-link.txt"))?;
@@ -263,9 +300,13 @@ fn an_own_lesson_passes_its_check_and_judges_its_answer() -> Result<()> {
 }
 
 #[test]
-fn the_own_course_and_the_drafted_lesson_of_89868bde_pass_their_checks() -> Result<()> {
-    for (file, lessons) in [("own-course.txt", 3), ("lesson-from-run.scn", 1)] {
-        let output = call(&fixtures("89868bde"), &format!("check {file}"));
+fn the_own_courses_and_the_drafted_lesson_pass_their_checks() -> Result<()> {
+    for (commit, file, lessons) in [
+        ("89868bde", "own-course.txt", 3),
+        ("89868bde", "lesson-from-run.scn", 1),
+        ("079480ee", "own-course.txt", 3),
+    ] {
+        let output = call(&fixtures(commit), &format!("check {file}"));
         assert!(output.status.success(), "{file}: {output:?}");
         let text = String::from_utf8(output.stdout)?;
         assert_eq!(text.lines().filter(|line| line.starts_with("ok ")).count(), lessons, "{text}");
@@ -289,6 +330,24 @@ fn verify_judges_the_answers_of_89868bde_whose_exercise_it_has() -> Result<()> {
             let row = format!(r#"{number},"{name}","{exercise}",{result},"#);
             assert!(table.lines().any(|line| line.starts_with(&row)), "no {row} in {table}");
         }
+    }
+    Ok(())
+}
+
+#[test]
+fn verify_gives_the_answers_of_079480ee_their_recorded_results() -> Result<()> {
+    let folder = fixtures("079480ee");
+    // The columns up to the number of commands. The later ones have text for people, and links.
+    let results = |table: &str| -> Vec<String> {
+        let rows = table.lines().filter(|line| line.starts_with(|c: char| c.is_ascii_digit()));
+        rows.map(|row| row.split(',').take(5).collect::<Vec<_>>().join(",")).collect()
+    };
+    for (flags, file) in [("", "verify.csv"), ("--exercise own-course.txt", "verify-own-course.csv")]
+    {
+        let expected = results(&fs::read_to_string(folder.join("json").join(file))?);
+        assert_eq!(expected.len(), 4);
+        let output = call(&folder, &format!("verify {flags} --csv - < hand-ins.txt"));
+        assert_eq!(results(&String::from_utf8(output.stdout)?), expected);
     }
     Ok(())
 }

@@ -26,7 +26,7 @@ const PORTED: [(&str, &[&str]); 7] = [
     ),
     ("crates/sim/src/tikv/raft_client/tests.rs", &["test_store_not_found_log_throttle"]),
     (
-        "tests/tests/tikv_unsafe_recovery.rs",
+        "tests/tests/sim/tikv_unsafe_recovery.rs",
         &[
             "test_unsafe_recovery_demote_failed_peers",
             "test_unsafe_recovery_demote_non_exist_voters",
@@ -41,7 +41,7 @@ const PORTED: [(&str, &[&str]); 7] = [
         ],
     ),
     (
-        "tests/tests/tikv_force_leader.rs",
+        "tests/tests/sim/tikv_force_leader.rs",
         &[
             "test_force_leader_three_nodes",
             "test_force_leader_five_nodes",
@@ -55,11 +55,11 @@ const PORTED: [(&str, &[&str]); 7] = [
         ],
     ),
     (
-        "tests/tests/tikv_merge.rs",
+        "tests/tests/sim/tikv_merge.rs",
         &["test_unsafe_recovery_has_commit_merge", "test_unsafe_recovery_during_merge"],
     ),
     (
-        "tests/tests/tikv_raft_client.rs",
+        "tests/tests/sim/tikv_raft_client.rs",
         &[
             "test_tombstone_block_list",
             "test_store_not_found_is_retryable",

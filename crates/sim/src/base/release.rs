@@ -1181,67 +1181,102 @@ mod tests {
         }
     }
 
-    /// Each behavior changes between two neighbouring releases: where its pull request came.
+    /// Asserts the value of a behavior in the release before a change, and in the one that has it.
+    #[track_caller]
+    fn assert_change<B: Behavior + PartialEq + fmt::Debug>(before: (&str, B), after: (&str, B)) {
+        for (name, expected) in [before, after] {
+            let release = Release::from_name(name).expect("a release");
+            assert_eq!(B::ALL[B::KNOB.get(&release.knobs())], expected, "{name}");
+        }
+    }
+
     #[test]
     fn behaviors_change_with_the_release_that_has_the_pull_request() {
-        let changes = [
-            (Knob::ConnectTimeoutLog, "8.5.3", "8.5.4"), // tikv#18746
-            (Knob::RaftQueue, "7.5.4", "7.5.5"),         // tikv#17821
-            (Knob::RaftQueue, "8.1.2", "8.5.0"),         // tikv#17821
-            (Knob::FailedStoresFrom, "6.2.0", "6.3.0"),  // pd#5403
-            (Knob::FailedStoresFrom, "6.5.3", "6.5.4"),  // pd#6691
-            (Knob::FailedStoresFrom, "7.1.0", "7.1.1"),  // pd#6691
-            (Knob::OrphanRules, "6.1.3", "6.1.4"),       // PD: `rule_checker.go:fixOrphanPeers`
-            (Knob::OrphanRules, "6.5.0", "6.5.1"),       // PD: `rule_checker.go:fixOrphanPeers`
-            (Knob::OrphanRules, "6.5.3", "6.5.4"),       // pd#6831
-            (Knob::OrphanRules, "7.1.1", "7.1.2"),       // pd#6831
-            (Knob::ShowWords, "6.2.0", "6.3.0"),         // PD: `unsafe_recovery_controller.go`
-            (Knob::ShowWords, "7.1.6", "7.2.0"),         // PD: `unsafe_recovery_controller.go`
-            (Knob::UnknownStoreReply, "6.1.6", "6.1.7"), // pd#5310
-            (Knob::Reconnect, "6.1.6", "6.1.7"),         // tikv#13677
-            (Knob::ForcedProposals, "6.5.4", "6.5.5"),   // tikv#15578
-            (Knob::ForcedProposals, "7.1.1", "7.1.2"),   // tikv#15578
-            (Knob::RecoveryTimeout, "6.1.3", "6.1.4"),   // pd#6107
-            (Knob::RecoveryTimeout, "6.1.5", "6.1.6"),   // pd#6108
-            (Knob::RecoveryTimeout, "6.5.1", "6.5.2"),   // pd#6108
-            (Knob::DownMembers, "8.5.4", "8.5.5"),       // tikv#19082
-            (Knob::StoreDeleteCheck, "5.4.3", "6.1.0"),  // PD: `checkReplicaBeforeOfflineStore`
-            (Knob::StoreDeleteCheck, "8.5.8", "26.3.0"), // pd#10349
-            (Knob::OnlineRecovery, "5.4.3", "6.1.0"),    // pd#5045
-            (Knob::LearnersOnDemotion, "8.5.4", "8.5.5"), // tikv#18760
-            (Knob::StoreCounting, "6.1.7", "6.5.0"),     // pd#5652
-            (Knob::OldTombstones, "6.1.7", "6.5.0"),     // pd#5726
-            (Knob::RestartLabels, "6.5.2", "6.5.3"),     // pd#6468
-            (Knob::DisconnectedPeers, "6.5.5", "6.5.6"), // pd#7249
-            (Knob::DisconnectedPeers, "7.1.2", "7.1.3"), // pd#7249
-            (Knob::SecondOrphan, "6.5.2", "6.5.3"),      // pd#6574
-            (Knob::SecondOrphan, "7.1.0", "7.1.1"),      // pd#6574
-            (Knob::SecondOrphan, "6.5.6", "6.5.7"),      // pd#7581
-            (Knob::SecondOrphan, "7.1.3", "7.1.4"),      // pd#7581
-            (Knob::SecondOrphan, "7.5.0", "7.5.1"),      // pd#7581
-            (Knob::SingleReplica, "6.5.9", "6.5.10"),    // pd#7996
-            (Knob::SingleReplica, "7.1.5", "7.1.6"),     // pd#7996
-            (Knob::SingleReplica, "7.5.1", "7.5.2"),     // pd#7996
-            (Knob::SingleReplica, "8.1.0", "8.1.1"),     // pd#7996
-            (Knob::DetectedStores, "6.4.0", "6.5.0"),    // pd#5754
-            (Knob::RecoveryTimeout, "6.3.0", "6.4.0"),   // pd#6107
-            (Knob::RecoveryTimeout, "6.6.0", "7.0.0"),   // pd#6108
-            (Knob::Reconnect, "6.3.0", "6.4.0"),         // tikv#13677
-            (Knob::FailedStoresFrom, "7.2.0", "7.3.0"),  // pd#6691
-            (Knob::ForcedProposals, "7.3.0", "7.4.0"),   // tikv#15578
-            (Knob::PdCommands, "8.2.0", "8.3.0"),        // PD: `evict_leader.go`
-            (Knob::StoreFields, "5.4.3", "6.0.0"),       // PD: `store_command.go`
-            (Knob::EngineLabel, "6.5.10", "6.5.11"),     // pd#8486
-            (Knob::EngineLabel, "7.1.5", "7.1.6"),       // pd#8486
-            (Knob::EngineLabel, "7.5.3", "7.5.4"),       // pd#8486
-            (Knob::EngineLabel, "8.1.1", "8.1.2"),       // pd#8486
-            (Knob::EngineLabel, "8.2.0", "8.3.0"),       // pd#8486
-            (Knob::RuleSwap, "7.1.2", "7.1.3"),          // pd#7219
-        ];
-        for (knob, before, from) in changes {
-            let value = |name| knob.get(&Release::from_name(name).expect("a release").knobs());
-            assert_ne!(value(before), value(from), "{knob:?} {from}");
-        }
+        // tikv#18746
+        assert_change(("8.5.3", ConnectTimeoutLog::Error), ("8.5.4", ConnectTimeoutLog::Warn));
+        // tikv#17821
+        assert_change(("7.5.4", RaftQueue::Holds8192), ("7.5.5", RaftQueue::Holds16384));
+        assert_change(("8.1.2", RaftQueue::Holds8192), ("8.5.0", RaftQueue::Holds16384));
+        // pd#5403
+        assert_change(("6.2.0", FailedStoresFrom::Command), ("6.3.0", FailedStoresFrom::Voters));
+        // pd#6691
+        assert_change(("6.5.3", FailedStoresFrom::Voters), ("6.5.4", FailedStoresFrom::AllPeers));
+        assert_change(("7.1.0", FailedStoresFrom::Voters), ("7.1.1", FailedStoresFrom::AllPeers));
+        assert_change(("7.2.0", FailedStoresFrom::Voters), ("7.3.0", FailedStoresFrom::AllPeers));
+        // PD: `rule_checker.go:fixOrphanPeers`
+        assert_change(("6.1.3", OrphanRules::WhenHealthy), ("6.1.4", OrphanRules::UnhealthyToo));
+        assert_change(("6.5.0", OrphanRules::WhenHealthy), ("6.5.1", OrphanRules::UnhealthyToo));
+        // pd#6831
+        assert_change(("6.5.3", OrphanRules::UnhealthyToo), ("6.5.4", OrphanRules::SurplusToo));
+        assert_change(("7.1.1", OrphanRules::UnhealthyToo), ("7.1.2", OrphanRules::SurplusToo));
+        // PD: `unsafe_recovery_controller.go`
+        assert_change(("6.2.0", ShowWords::OneString), ("6.3.0", ShowWords::Details));
+        assert_change(("7.1.6", ShowWords::Details), ("7.2.0", ShowWords::Capitals));
+        // pd#5310
+        assert_change(("6.1.6", UnknownStoreReply::GrpcError), ("6.1.7", UnknownStoreReply::Header));
+        // tikv#13677
+        assert_change(("6.1.6", Reconnect::Growing), ("6.1.7", Reconnect::FiveSeconds));
+        assert_change(("6.3.0", Reconnect::Growing), ("6.4.0", Reconnect::FiveSeconds));
+        // tikv#15578
+        assert_change(("6.5.4", ForcedProposals::MembershipOnly), ("6.5.5", ForcedProposals::RollbackMergeToo));
+        assert_change(("7.1.1", ForcedProposals::MembershipOnly), ("7.1.2", ForcedProposals::RollbackMergeToo));
+        assert_change(("7.3.0", ForcedProposals::MembershipOnly), ("7.4.0", ForcedProposals::RollbackMergeToo));
+        // pd#6107
+        assert_change(("6.1.3", RecoveryTimeout::Kept), ("6.1.4", RecoveryTimeout::Ignored));
+        // pd#6108
+        assert_change(("6.1.5", RecoveryTimeout::Ignored), ("6.1.6", RecoveryTimeout::Kept));
+        // pd#6107
+        assert_change(("6.3.0", RecoveryTimeout::Kept), ("6.4.0", RecoveryTimeout::Ignored));
+        // pd#6108
+        assert_change(("6.5.1", RecoveryTimeout::Ignored), ("6.5.2", RecoveryTimeout::Kept));
+        assert_change(("6.6.0", RecoveryTimeout::Ignored), ("7.0.0", RecoveryTimeout::Kept));
+        // tikv#19082
+        assert_change(("8.5.4", DownMembers::KeepAwake), ("8.5.5", DownMembers::LeftOut));
+        // PD: `checkReplicaBeforeOfflineStore`
+        assert_change(("5.4.3", StoreDeleteCheck::Unchecked), ("6.1.0", StoreDeleteCheck::AllStores));
+        // pd#10349
+        assert_change(("8.5.8", StoreDeleteCheck::AllStores), ("26.3.0", StoreDeleteCheck::TikvStores));
+        // pd#5045
+        assert_change(("5.4.3", OnlineRecovery::Experiment), ("6.1.0", OnlineRecovery::Staged));
+        // tikv#18760
+        assert_change(("8.5.4", LearnersOnDemotion::Keep), ("8.5.5", LearnersOnDemotion::Remove));
+        // pd#5652
+        assert_change(("6.1.7", StoreCounting::OnRegionHeartbeat), ("6.5.0", StoreCounting::Continuous));
+        // pd#5726
+        assert_change(("6.1.7", OldTombstones::Kept), ("6.5.0", OldTombstones::Erased));
+        // pd#6468
+        assert_change(("6.5.2", RestartLabels::Replaced), ("6.5.3", RestartLabels::Merged));
+        // pd#7249
+        assert_change(("6.5.5", DisconnectedPeers::Healthy), ("6.5.6", DisconnectedPeers::Unhealthy));
+        assert_change(("7.1.2", DisconnectedPeers::Healthy), ("7.1.3", DisconnectedPeers::Unhealthy));
+        // pd#6574
+        assert_change(("6.5.2", SecondOrphan::Kept), ("6.5.3", SecondOrphan::Removed));
+        // pd#7581
+        assert_change(("6.5.6", SecondOrphan::Removed), ("6.5.7", SecondOrphan::Kept));
+        // pd#6574
+        assert_change(("7.1.0", SecondOrphan::Kept), ("7.1.1", SecondOrphan::Removed));
+        // pd#7581
+        assert_change(("7.1.3", SecondOrphan::Removed), ("7.1.4", SecondOrphan::Kept));
+        assert_change(("7.5.0", SecondOrphan::Removed), ("7.5.1", SecondOrphan::Kept));
+        // pd#7996
+        assert_change(("6.5.9", SingleReplica::Stuck), ("6.5.10", SingleReplica::Replaced));
+        assert_change(("7.1.5", SingleReplica::Stuck), ("7.1.6", SingleReplica::Replaced));
+        assert_change(("7.5.1", SingleReplica::Stuck), ("7.5.2", SingleReplica::Replaced));
+        assert_change(("8.1.0", SingleReplica::Stuck), ("8.1.1", SingleReplica::Replaced));
+        // pd#5754
+        assert_change(("6.4.0", DetectedStores::Withheld), ("6.5.0", DetectedStores::Sent));
+        // PD: `evict_leader.go`
+        assert_change(("8.2.0", PdCommands::DeleteStoredRegion), ("8.3.0", PdCommands::EvictBatch));
+        // PD: `store_command.go`
+        assert_change(("5.4.3", StoreFields::State), ("6.0.0", StoreFields::NodeState));
+        // pd#8486
+        assert_change(("6.5.10", EngineLabel::Checked), ("6.5.11", EngineLabel::Skipped));
+        assert_change(("7.1.5", EngineLabel::Checked), ("7.1.6", EngineLabel::Skipped));
+        assert_change(("7.5.3", EngineLabel::Checked), ("7.5.4", EngineLabel::Skipped));
+        assert_change(("8.1.1", EngineLabel::Checked), ("8.1.2", EngineLabel::Skipped));
+        assert_change(("8.2.0", EngineLabel::Checked), ("8.3.0", EngineLabel::Skipped));
+        // pd#7219
+        assert_change(("7.1.2", RuleSwap::Stuck), ("7.1.3", RuleSwap::Swaps));
     }
 
     #[test]

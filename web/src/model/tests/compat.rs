@@ -291,11 +291,14 @@ fn class_links_of_89868bde_ask_for_a_name_and_then_open_their_page() {
     assert_eq!(Vec::from_iter(pages), ["overview", "scale-in", "ticket 5", "ticket 27377"]);
 }
 
-/// A tab with the own course of 89868bde, opened by its link.
+/// A tab with the own course that a link holds.
+fn open_own_course(shared: &MemoryArea, link: &str) -> CourseTab {
+    let address = link.trim().strip_prefix("https://example.org/course/");
+    CourseTab::new(shared, address.expect("it is of the course"))
+}
+
 fn own_course_of_89868bde(shared: &MemoryArea) -> CourseTab {
-    let link = fixture!("compat/89868bde/own-course-link.txt").trim();
-    let address = link.strip_prefix("https://example.org/course/").expect("it is of the course");
-    CourseTab::new(shared, address)
+    open_own_course(shared, fixture!("compat/89868bde/own-course-link.txt"))
 }
 
 /// For each lesson of the tab's course, whether the learner has solved it.
@@ -361,4 +364,77 @@ fn the_trainer_judges_the_answers_of_89868bde() {
     let table = tab.trainer().answers.table.as_ref().expect("the answers are checked");
     let results = table.rows().iter().map(|row| row.result);
     assert_eq!(Vec::from_iter(results), [Solved, NotSolved, Solved, Solved]);
+}
+
+fn storage_of_079480ee() -> MemoryArea {
+    MemoryArea::from_json(fixture!("compat/079480ee/local-storage.json"))
+}
+
+/// The scenarios of the runs that 079480ee stored, sorted.
+const RUNS_OF_079480EE: [&str; 9] = [
+    "drill-disks-full",
+    "drill-disks-full",
+    "replace-a-pd-member",
+    "replace-a-pd-member",
+    "replace-pd",
+    "tikv-17875",
+    "tikv-18197",
+    "tour-lookups",
+    "tour-replica",
+];
+
+#[test]
+fn the_nine_stored_runs_of_079480ee_open() {
+    let mut tab = Tab::new(&storage_of_079480ee());
+    assert_eq!(tab.model.saving.unreadable, None);
+    assert_eq!(open_each_run(&mut tab), RUNS_OF_079480EE);
+}
+
+#[test]
+fn the_download_of_079480ee_opens_with_the_runbook_and_adds_the_other_runs() {
+    let mut tab = Tab::new(&MemoryArea::default());
+    tab.paste(fixture!("compat/079480ee/regionscope-runs.txt"));
+    assert_eq!(tab.model.run().scenario().id, "replace-pd");
+    assert!(tab.shows("stop store 3"));
+    assert_eq!(tab.model.runs.shown.bookmarks[0].at, sim::Millis(120_000));
+    assert_eq!(open_each_run(&mut tab), RUNS_OF_079480EE);
+}
+
+#[test]
+fn class_links_of_079480ee_ask_for_a_name_and_then_open_their_page() {
+    let pages = fixture!("compat/079480ee/class-links.txt").lines().map(page_of_class_link);
+    assert_eq!(pages.collect::<Vec<_>>(), ["overview", "full-disk", "ticket 30"]);
+}
+
+#[test]
+fn the_progress_of_079480ee_opens_from_storage_and_from_its_file() {
+    let link = fixture!("compat/079480ee/own-course-link.txt");
+    let mut from_file = open_own_course(&MemoryArea::default(), link);
+    from_file.sign_in("学员 2");
+    let file = fixture!("compat/079480ee/progress-learner-2.txt");
+    from_file.send(ProgressMsg::Load(Ok(file.into())));
+
+    for tab in [from_file, open_own_course(&storage_of_079480ee(), link)] {
+        assert_eq!(tab.model.classroom.learners.name(), "学员 2");
+        assert_eq!(solved_lessons(&tab), [false, true, false]);
+        assert_eq!(drills(&tab), [(Number::Ticket(30), true)]);
+    }
+}
+
+#[test]
+fn the_own_course_and_lesson_of_079480ee_stay_in_the_browser() {
+    let course = fixture!("compat/079480ee/own-course.txt");
+    let lesson = fixture!("compat/079480ee/own-lesson.scn");
+    assert_eq!(CourseTab::new(&storage_of_079480ee(), "").texts(), [course, lesson]);
+}
+
+#[test]
+fn the_trainer_judges_the_answers_of_079480ee() {
+    let mut tab = CourseTab::new(&MemoryArea::default(), "?page=trainer");
+    tab.send(TrainerMsg::Own(Ok(fixture!("compat/079480ee/own-course.txt").into())));
+    tab.send(TrainerMsg::Input(fixture!("compat/079480ee/hand-ins.txt").into()));
+    tab.send(TrainerMsg::Check(Budget::Usual));
+    let table = tab.trainer().answers.table.as_ref().expect("the answers are checked");
+    let results: Vec<_> = table.rows().iter().map(|row| row.result).collect();
+    assert_eq!(results, [Solved, NotSolved, Solved, Solved]);
 }

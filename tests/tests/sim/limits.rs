@@ -19,7 +19,7 @@ fn issue(run: &mut Run, line: &str) {
 
 #[test]
 fn a_run_stops_at_the_time_limit_and_can_be_read_again() {
-    let text = include_str!("../limits/day-31.scn");
+    let text = include_str!("../../limits/day-31.scn");
     let saved = Saved::from_file("day-31.scn", text).expect("it ends at the limit");
     let record = saved.record.cut(Millis(MAX_RUN_MS - 500));
     let mut run = Run::replay(saved.scenario.clone(), &record).expect("it fits");

@@ -170,7 +170,7 @@ region 30 after test.t leader 3 voters 3 4 5";
 
 /// The cluster of tikv#18440 after `pd-recover`: TiFlash is ahead of TiKV in two tables.
 fn after_pd_recover() -> Run {
-    let file = include_str!("../plans/after-pd-recover/cluster.scn");
+    let file = include_str!("../../plans/after-pd-recover/cluster.scn");
     let scenario = Scenario::parse("cluster.scn", file).expect("it is a scenario");
     let mut run = Run::of_releases(scenario, &[Release::V8_5_2], None).expect("it can run");
     run.start_all();

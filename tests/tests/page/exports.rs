@@ -121,7 +121,7 @@ const HARM: [&str; 4] =
 #[test]
 fn no_name_does_anything_in_an_export() {
     for harm in HARM {
-        let text = include_str!("../../crates/scenario/tests/small.scn")
+        let text = include_str!("../../../crates/scenario/tests/small.scn")
             .replace("zone dc1", &format!("zone {harm}"))
             .replace("address 10.0.0.1:20160", &format!("address {harm}"));
         let scenario = Scenario::parse("x.scn", &text).expect("a zone may be called anything");

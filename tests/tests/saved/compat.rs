@@ -3,12 +3,14 @@
 //! `crates/cli/tests/program/compat.rs` checks the command lines; browser tests check the page
 //! addresses.
 
+use std::collections::BTreeSet;
 use std::fs;
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, bail};
 use course::class::{Assessment, Lessons, Submission, Table, split};
 use course::drill::Number;
 use course::{Drill, Handout, Lesson};
+use expect_test::expect_file;
 use scenario::{Opened, Run, RunInput, Saved, Scenario, migration};
 use serde_json::Value;
 use sim::Release;
@@ -22,6 +24,8 @@ const RELEASED: &str = "c5760fc";
 const WITH_COURSE: &str = "89ff3086";
 /// A commit with own courses, tickets and runbooks.
 const WITH_TICKETS: &str = "89868bde";
+/// A commit whose scenarios declare the members of PD.
+const WITH_PD_MEMBERS: &str = "079480ee";
 
 fn fixture(commit: &str, name: &str) -> String {
     fs::read_to_string(project::root().join("tests/compat").join(commit).join(name)).expect(name)
@@ -178,19 +182,28 @@ fn old_words_are_replaced_only_where_they_are_keywords() -> Result<()> {
     Ok(())
 }
 
+/// The fixtures hold only text, so a recorded file says what each command means.
 #[test]
 fn every_command_is_read_as_its_version_read_it() -> Result<()> {
+    let mut meanings = BTreeSet::new();
     for commit in [OLD, RELEASED] {
         let grammar = fixture(commit, "grammar.tsv");
-        assert!(200 < grammar.lines().count());
+        assert!(grammar.lines().count() > 200);
         for line in grammar.lines() {
             let (typed, printed) = line.split_once('\t').unwrap_or((line, line));
             let saved =
                 run_file(commit, "8.5.2", &format!("at 0s {typed}\nat 0s {printed}"))?.saved;
             assert_eq!(saved.record.inputs[0], saved.record.inputs[1], "{commit}: {line}");
             assert_eq!(Saved::from_file(line, &saved.file())?.record, saved.record);
+
+            let RunInput::Issue { request, .. } = &saved.record.inputs[0].action else {
+                bail!("{commit}: {line} is not read as a command");
+            };
+            meanings.insert(format!("{printed}\t{request:?}\n"));
         }
     }
+    let recorded = expect_file![project::root().join("tests/compat/meanings.tsv")];
+    recorded.assert_eq(&meanings.into_iter().collect::<String>());
     Ok(())
 }
 
@@ -407,18 +420,21 @@ fn the_own_lesson_of_89ff3086_is_the_same_as_file_and_link() -> Result<()> {
 
 /// The other tests name most files, but read the snapshot as a folder.
 #[test]
-fn no_file_of_89868bde_is_missing() {
+fn no_file_of_89868bde_or_079480ee_is_missing() {
     fixtures(WITH_TICKETS, "", 50);
+    fixtures(WITH_PD_MEMBERS, "", 68);
 }
 
 #[test]
-fn the_tour_of_89868bde_lacks_a_tiflash_replica_only_with_the_bug() -> Result<()> {
-    let tour = replay_line(&fixture(WITH_TICKETS, "links.txt"), 0)?;
-    assert_eq!((releases(&tour), tour.now().0 / 1000), (vec!["8.5.2", "8.5.8"], 278));
-    for (cluster, lacks_tiflash) in summaries(&tour).iter().zip([true, false]) {
-        let stock = cluster.affected_tables.iter().find(|table| table.name == "shop.stock");
-        let stock = stock.context("shop.stock is affected")?;
-        assert_eq!((0 < stock.lost_writes, stock.waits_for_tiflash), (true, lacks_tiflash));
+fn a_shared_tour_lacks_a_tiflash_replica_only_with_the_bug() -> Result<()> {
+    for (commit, seconds) in [(WITH_TICKETS, 278), (WITH_PD_MEMBERS, 224)] {
+        let tour = replay_line(&fixture(commit, "links.txt"), 0)?;
+        assert_eq!((releases(&tour), tour.now().0 / 1000), (vec!["8.5.2", "8.5.8"], seconds));
+        for (cluster, lacks_tiflash) in summaries(&tour).iter().zip([true, false]) {
+            let stock = cluster.affected_tables.iter().find(|table| table.name == "shop.stock");
+            let stock = stock.context("shop.stock is affected")?;
+            assert_eq!((stock.lost_writes > 0, stock.waits_for_tiflash), (true, lacks_tiflash));
+        }
     }
     Ok(())
 }
@@ -442,44 +458,52 @@ fn the_runbook_of_89868bde_keeps_its_cluster_name_and_manual_command() -> Result
 }
 
 #[test]
-fn the_found_scenario_of_89868bde_keeps_its_steps_and_expectations() -> Result<()> {
+fn a_found_scenario_keeps_its_steps_and_expectations() -> Result<()> {
     let file = "found-tiflash-missing-3.scn";
-    let scenario = Scenario::parse(file, &fixture(WITH_TICKETS, file))?;
-    assert_eq!((scenario.steps.len(), scenario.expectations.len()), (6, 2));
+    for commit in [WITH_TICKETS, WITH_PD_MEMBERS] {
+        let scenario = Scenario::parse(file, &fixture(commit, file))?;
+        assert_eq!((scenario.steps.len(), scenario.expectations.len()), (6, 2), "{commit}");
+    }
     Ok(())
 }
 
 #[test]
-fn files_of_89868bde_hold_the_same_runs_as_their_links() -> Result<()> {
-    for (file, links, index) in [
-        ("playground-run.scn", "links.txt", 0),
-        ("runbook-run.scn", "links.txt", 1),
-        ("hand-in-own-lesson.scn", "hand-ins.txt", 0),
-        ("hand-in-drill.scn", "hand-ins.txt", 2),
+fn files_of_89868bde_and_079480ee_hold_the_same_runs_as_their_links() -> Result<()> {
+    for (commit, file, links, index) in [
+        (WITH_TICKETS, "playground-run.scn", "links.txt", 0),
+        (WITH_TICKETS, "runbook-run.scn", "links.txt", 1),
+        (WITH_TICKETS, "hand-in-own-lesson.scn", "hand-ins.txt", 0),
+        (WITH_TICKETS, "hand-in-drill.scn", "hand-ins.txt", 2),
+        (WITH_PD_MEMBERS, "playground-run.scn", "links.txt", 0),
+        (WITH_PD_MEMBERS, "runbook-run.scn", "links.txt", 2),
+        (WITH_PD_MEMBERS, "hand-in-own-lesson.scn", "hand-ins.txt", 0),
+        (WITH_PD_MEMBERS, "hand-in-drill.scn", "hand-ins.txt", 3),
     ] {
-        let saved = Saved::from_file(file, &fixture(WITH_TICKETS, file))?;
-        let link = open_line(&fixture(WITH_TICKETS, links), index);
-        assert_eq!(saved.record, link.record, "{file}");
-        assert_eq!(saved.scenario.setup, link.scenario.setup, "{file}");
+        let saved = Saved::from_file(file, &fixture(commit, file))?;
+        let link = open_line(&fixture(commit, links), index);
+        assert_eq!(saved.record, link.record, "{commit}/{file}");
+        assert_eq!(saved.scenario.setup, link.scenario.setup, "{commit}/{file}");
     }
     Ok(())
 }
 
 #[test]
-fn embed_codes_of_89868bde_hold_the_run_of_the_tour() -> Result<()> {
-    let tour = open_line(&fixture(WITH_TICKETS, "links.txt"), 0);
-    let codes = fixture(WITH_TICKETS, "embed-codes.txt");
-    let addresses = Vec::from_iter(codes.split("https://example.org/live.html").skip(1));
-    assert_eq!(addresses.len(), 2, "one for HTML, and one for Markdown");
-    for address in addresses {
-        let (link, _poster) = address.split_once('&').context("a poster follows the link")?;
-        assert_eq!(Saved::from_link(link)?, tour);
+fn embed_codes_hold_the_run_of_the_tour() -> Result<()> {
+    for commit in [WITH_TICKETS, WITH_PD_MEMBERS] {
+        let tour = open_line(&fixture(commit, "links.txt"), 0);
+        let codes = fixture(commit, "embed-codes.txt");
+        let addresses: Vec<_> = codes.split("https://example.org/live.html").skip(1).collect();
+        assert_eq!(addresses.len(), 2, "one for HTML, and one for Markdown");
+        for address in addresses {
+            let (link, _poster) = address.split_once('&').context("a poster follows the link")?;
+            assert_eq!(Saved::from_link(link)?, tour);
+        }
     }
     Ok(())
 }
 
-fn handout(file: &str) -> Handout {
-    Handout::read(fixture(WITH_TICKETS, file).trim()).expect(file)
+fn handout(commit: &str, file: &str) -> Handout {
+    Handout::read(fixture(commit, file).trim()).expect(file)
 }
 
 #[test]
@@ -487,12 +511,12 @@ fn own_lessons_and_the_own_course_of_89868bde_open_as_files_and_links() -> Resul
     let own = "Retire a store: <old> & \"new\"";
     let lesson = Lesson::parse(&fixture(WITH_TICKETS, "own-lesson.scn"))?.scenario(0)?;
     assert_eq!(lesson.title.en, own);
-    assert_eq!(handout("own-lesson-link.txt").lessons()[0].scenario(0)?, lesson);
+    assert_eq!(handout(WITH_TICKETS, "own-lesson-link.txt").lessons()[0].scenario(0)?, lesson);
     let drafted = Lesson::parse(&fixture(WITH_TICKETS, "lesson-from-run.scn"))?;
     assert_eq!(drafted.scenario(0)?.title.en, "Draft from a run");
 
     for file in ["own-course.txt", "own-course-link.txt"] {
-        let Handout::Course(course) = handout(file) else { panic!("{file} is no course") };
+        let Handout::Course(course) = handout(WITH_TICKETS, file) else { panic!("{file} is no course") };
         assert_eq!(course.title, "Storage on call: <A> & \"B\" 值班");
         let ids = Vec::from_iter(course.lessons.iter().map(Lesson::id));
         assert_eq!(ids, ["majority", "retire-a-store", "scale-out"], "{file}");
@@ -516,7 +540,7 @@ fn answers_of_89868bde_keep_their_results() {
     for file in ["hand-in-own-lesson.scn", "hand-in-drill.scn"] {
         answers.push(Submission::file(file, &fixture(WITH_TICKETS, file)));
     }
-    let mut table = Table::new(Lessons::WithLibrary(handout("own-course.txt").lessons().to_vec()));
+    let mut table = Table::new(Lessons::WithLibrary(handout(WITH_TICKETS, "own-course.txt").lessons().to_vec()));
     for answer in &answers {
         table.add(answer);
     }
@@ -534,4 +558,97 @@ fn answers_of_89868bde_keep_their_results() {
     assert_eq!(Vec::from_iter(rows), expected);
     let reason = &table.rows()[1].reason.en;
     assert!(reason.contains("Stores have crashed, and their data is intact"), "{reason}");
+}
+
+#[test]
+fn links_of_079480ee_show_what_its_readme_lists() -> Result<()> {
+    let links = fixture(WITH_PD_MEMBERS, "links.txt");
+    for (index, id, revision, seconds) in [
+        (0, "tour-replica", Some(2), 224),
+        (1, "tour-lookups", Some(3), 100),
+        (2, "replace-pd", None, 120),
+        (3, "tikv-17875", Some(3), 163),
+        (4, "tikv-18197", Some(3), 90),
+    ] {
+        let run = replay_line(&links, index)?;
+        assert_eq!((run.scenario().id.as_str(), run.now().0 / 1000), (id, seconds));
+        assert_eq!(scenario::revision::of(run.scenario()), revision, "{id}");
+    }
+
+    let runbook = replay_line(&links, 2)?;
+    assert_eq!((releases(&runbook), is_running(&runbook, 3)), (vec!["8.5.8"], Some(false)));
+    assert_eq!(pd_members(&runbook), [1, 2, 4]);
+    let proposal = replay_line(&links, 3)?;
+    assert_eq!(releases(&proposal), ["8.5.2", "proposed"]);
+    assert_eq!(is_running(&proposal, 1), Some(false));
+    assert_eq!(releases(&replay_line(&links, 4)?), ["8.5.0", "8.5.2"]);
+    Ok(())
+}
+
+/// The numbers of PD's members in the first cluster: 3 for `pd-3`.
+fn pd_members(run: &Run) -> Vec<u64> {
+    run.worlds()[0].cluster.pd().members().all().map(|member| member.0).collect()
+}
+
+#[test]
+fn the_runbook_of_079480ee_and_its_console_run_keep_the_members_of_pd() -> Result<()> {
+    let runbook = Scenario::parse("runbook.scn", &fixture(WITH_PD_MEMBERS, "runbook.scn"))?;
+    assert_eq!(runbook.steps.len(), 3);
+    assert!(runbook.to_string().contains("pd 3 zone z3"), "{runbook}");
+
+    let saved = Saved::from_file("run", &fixture(WITH_PD_MEMBERS, "console-run.scn"))?;
+    assert_eq!(saved.scenario.setup, runbook.setup);
+    let run = Run::replay(saved.scenario, &saved.record)?;
+    assert_eq!((run.now().0 / 1000, pd_members(&run)), (32, vec![1, 2]));
+    Ok(())
+}
+
+#[test]
+fn the_own_lesson_and_course_of_079480ee_open_as_files_and_links() -> Result<()> {
+    let lesson = Lesson::parse(&fixture(WITH_PD_MEMBERS, "own-lesson.scn"))?.scenario(0)?;
+    assert_eq!(lesson.title.en, "Replace a member of PD: <old> & \"new\"");
+    assert_eq!(handout(WITH_PD_MEMBERS, "own-lesson-link.txt").lessons()[0].scenario(0)?, lesson);
+
+    for file in ["own-course.txt", "own-course-link.txt"] {
+        let Handout::Course(course) = handout(WITH_PD_MEMBERS, file) else {
+            bail!("{file} is no course");
+        };
+        assert_eq!(course.title, "PD on call: <A> & \"B\" 值班");
+        let ids: Vec<_> = course.lessons.iter().map(Lesson::id).collect();
+        assert_eq!(ids, ["cluster-parts", "replace-a-pd-member", "first-five-minutes"], "{file}");
+        assert_eq!(course.lessons[1].scenario(0)?, lesson, "{file}");
+    }
+    Ok(())
+}
+
+#[test]
+fn answers_of_079480ee_keep_their_results() -> Result<()> {
+    let ticket = Drill::new(Number::Ticket(30)).context("it is a drill")?.scenario.title.en;
+    assert_eq!(ticket, "Disks are full");
+
+    let mut answers = split(&fixture(WITH_PD_MEMBERS, "hand-ins.txt"));
+    for file in ["hand-in-own-lesson.scn", "hand-in-drill.scn"] {
+        answers.push(Submission::file(file, &fixture(WITH_PD_MEMBERS, file)));
+    }
+    let lessons = handout(WITH_PD_MEMBERS, "own-course.txt").lessons().to_vec();
+    let mut table = Table::new(Lessons::WithLibrary(lessons));
+    for answer in &answers {
+        table.add(answer);
+    }
+
+    let own = "Replace a member of PD: <old> & \"new\"";
+    let expected = [
+        ("learner-1", own, Assessment::Solved, 2),
+        ("learner-1", &ticket, Assessment::NotSolved, 2),
+        ("学员 2", own, Assessment::Solved, 2),
+        ("学员 2", &ticket, Assessment::Solved, 2),
+        ("learner-1", own, Assessment::Solved, 2),
+        ("学员 2", &ticket, Assessment::Solved, 2),
+    ];
+    let rows = table.rows().iter();
+    let rows = rows.map(|row| (&*row.name, &*row.exercise.en, row.result, row.commands.len()));
+    assert_eq!(rows.collect::<Vec<_>>(), expected);
+    let reason = &table.rows()[1].reason.en;
+    assert!(reason.contains("A store has a slow disk"), "{reason}");
+    Ok(())
 }

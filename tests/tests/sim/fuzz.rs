@@ -110,14 +110,14 @@ fn try_command(cluster: &mut Cluster, line: &str) {
 }
 
 fn small() -> Scenario {
-    let text = include_str!("../../crates/scenario/tests/small.scn");
+    let text = include_str!("../../../crates/scenario/tests/small.scn");
     Scenario::parse("small.scn", text).expect("it is right")
 }
 
 fn scenarios() -> Vec<String> {
     let short = ["pd-10350", "pd-9624", "cache-masks-the-change"];
     let texts = short.into_iter().filter_map(library::text).map(str::to_owned);
-    texts.chain([include_str!("../../crates/scenario/tests/small.scn").to_owned()]).collect()
+    texts.chain([include_str!("../../../crates/scenario/tests/small.scn").to_owned()]).collect()
 }
 
 fn try_scenario(text: &str) {

@@ -1,6 +1,11 @@
 //! The diagnosis keeps its promises: in random clusters, in every incident, and on what a real PD
 //! printed.
 
+mod plan_advice;
+mod plan_commands;
+mod plan_page;
+#[cfg(unix)]
+mod plan_scripts;
 mod archives;
 mod before;
 mod in_motion;

@@ -5,7 +5,7 @@ use scenario::revision::script;
 use scenario::{Opened, Saved, Scenario, library, revision, variant};
 use tests::project;
 
-const CHECKSUMS: &str = include_str!("../../crates/scenario/revisions/checksums.txt");
+const CHECKSUMS: &str = include_str!("../../../crates/scenario/revisions/checksums.txt");
 
 fn checksum_line(id: &str, number: u64) -> Option<String> {
     let mut crc = flate2::Crc::new();

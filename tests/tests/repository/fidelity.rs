@@ -14,7 +14,7 @@ use sim_checks::sweep::summary::{Summary, TABLED, table};
 use tests::golden;
 
 const BEGIN: &str =
-    "<!-- Written by tests/tests/fidelity.rs; UPDATE_EXPECT=1 writes it anew. -->\n";
+    "<!-- Written by tests/tests/repository/fidelity.rs; UPDATE_EXPECT=1 writes it anew. -->\n";
 const END: &str = "<!-- End of what is written. -->";
 
 /// How many seeds of the sweep are compared with the recorded findings. `cargo xtask sweep --table`

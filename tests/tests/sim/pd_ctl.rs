@@ -51,7 +51,7 @@ fn pd_ctl_is_answered_as_by_pd() {
 /// The recording has other hosts and IDs, so members are compared by their number.
 #[test]
 fn members_are_listed_as_by_pd() {
-    let recorded = include_str!("../recorded/pd-members-8.5.5.txt");
+    let recorded = include_str!("../../recorded/pd-members-8.5.5.txt");
     let scenario = cluster_of("members", "store 1,2,3 tikv");
     let mut run = Run::new(scenario, &[(None, Release::V8_5_5.knobs())], Some(1)).expect("whole");
     for (heading, lines) in [

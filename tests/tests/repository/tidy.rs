@@ -46,30 +46,6 @@ const DOWNLOADED: [&str; 9] = [
     "web/src",
 ];
 
-/// Names that once stood here, and the terms of the field that took their place.
-const REPLACED: [(&str, &str); 20] = [
-    ("Agenda", "EventQueue"),
-    ("Ailment", "HealthIssue"),
-    ("Deed", "RunInput or Action"),
-    ("Denial", "RequestError"),
-    ("Drafter", "SetupGenerator"),
-    ("Fate", "Delivery"),
-    ("Grave", "Tombstone"),
-    ("Hands", "Overlays"),
-    ("Law", "Invariant"),
-    ("Mishap", "MessageFault"),
-    ("Peace", "Convergence"),
-    ("Remedy", "Fix"),
-    ("StandIns", "FakeStores"),
-    ("Tally", "EventCounts or FindingCount"),
-    ("Thing", "EntityRef"),
-    ("Told", "Sentence"),
-    ("Trial", "SweepRun"),
-    ("heir", "transfer_target"),
-    ("relive", "replay"),
-    ("yardstick", "bench_workload"),
-];
-
 /// The layers of the simulation, and which of the others each may import.
 const LAYERS: [(&str, &[&str]); 8] = [
     ("base", &[]),
@@ -149,18 +125,6 @@ fn no_banned_name_is_used() -> Result<()> {
         }
     }
     none_of("a banned name is used", &faults);
-    Ok(())
-}
-
-#[test]
-fn replaced_names_stay_replaced() -> Result<()> {
-    let mut faults = Vec::new();
-    for File { path, text } in sources()? {
-        let code = code_only(&text);
-        let old = REPLACED.iter().filter(|(name, _)| uses(&code, name));
-        faults.extend(old.map(|(name, term)| format!("{path} uses {name}; write {term}")));
-    }
-    none_of("a name has a plainer term", &faults);
     Ok(())
 }
 

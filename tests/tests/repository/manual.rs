@@ -8,7 +8,7 @@ use site::Files;
 use site::manual::{self, headings, links, locate, translation};
 use tests::project;
 
-use crate::site::{assert_links_lead_somewhere, bundle};
+use crate::page::site::{assert_links_lead_somewhere, bundle};
 
 /// The README, and the pages outside `docs/` that `crates/xtask/src/manual.rs` names.
 const TOP_PAGES: [&str; 4] = ["README.md", "FIDELITY.md", "ARCHITECTURE.md", "CONTRIBUTING.md"];

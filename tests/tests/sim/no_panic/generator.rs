@@ -15,7 +15,7 @@ pub(super) struct Rules(BTreeMap<String, Vec<String>>);
 impl Rules {
     /// Reads the file when the test runs, so that a search can be steered without a build.
     pub(super) fn read() -> Rules {
-        let path = project::root().join("tests/tests/no_panic/sessions.txt");
+        let path = project::root().join("tests/tests/sim/no_panic/sessions.txt");
         let text = std::fs::read_to_string(path).expect("it is part of the project");
         let mut rules: BTreeMap<String, Vec<String>> = BTreeMap::new();
         for line in text.replace("\n    ", " ").lines() {

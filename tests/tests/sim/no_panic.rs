@@ -57,7 +57,7 @@ fn random_sessions_do_not_panic() {
 /// Each file of `no_panic/found` is a session as the search reports it.
 #[test]
 fn sessions_that_once_panicked_are_accepted() -> anyhow::Result<()> {
-    let files = tests::project::files("tests/tests/no_panic/found", ".txt")?;
+    let files = tests::project::files("tests/tests/sim/no_panic/found", ".txt")?;
     assert!(!files.is_empty());
     for file in files {
         let (head, lines) = file.text.split_once("\n\n").expect("an empty line ends the cluster");

@@ -229,7 +229,7 @@ fn among_many_stores_the_slow_one_keeps_its_line() {
 
 #[test]
 fn the_manual_lists_each_rule_with_its_level() {
-    let manual = include_str!("../../docs/monitoring.md");
+    let manual = include_str!("../../../docs/monitoring.md");
     let rows = manual.lines().filter(|line| line.starts_with("| `"));
     let listed = Vec::from_iter(rows.map(|row| row.split('|').take(3).collect::<String>()));
     let rules = AlertRule::ALL.iter().map(|it| format!(" `{}`  {} ", it.name(), it.level().name()));

@@ -1,0 +1,13 @@
+//! What the pages show and offer, checked without a browser.
+
+mod actions;
+mod advice;
+mod clients;
+mod exports;
+mod figure;
+mod first_view;
+mod playground;
+mod precheck;
+pub(crate) mod site;
+mod tour;
+mod why;

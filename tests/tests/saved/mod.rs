@@ -1,0 +1,5 @@
+//! Links, files and browser storage that people have saved keep opening.
+
+mod compat;
+mod links;
+mod revisions;
