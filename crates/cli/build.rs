@@ -1,8 +1,8 @@
-//! Puts the site's compiled files into the program, which renders the pages itself.
+//! Embeds the *bundle*, the site's compiled files, in the program, which renders the pages itself.
 //!
-//! With the feature `site`, a release build has xtask compile them in a target folder of its own:
-//! Cargo holds the lock of the outer one. Development builds skip this. `REGIONSCOPE_BUNDLE` names
-//! a folder in which they are built already.
+//! With the feature `site`, a release build runs xtask to compile them. This inner build has its
+//! own target folder, because Cargo holds the lock of the outer one. Development builds skip this.
+//! `REGIONSCOPE_BUNDLE` names a folder in which the files are already built.
 
 use std::error::Error;
 use std::io::{BufRead, BufReader, Write};
@@ -49,20 +49,21 @@ fn main() {
 
 /// Writes the list of files that `src/bundle.rs` includes.
 fn embed() -> Result<()> {
-    let out = PathBuf::from(env::var("OUT_DIR")?);
+    let out_dir = PathBuf::from(env::var("OUT_DIR")?);
     let mut entries = Vec::new();
-    if let Some(bundle) = bundle(&out)? {
+    if let Some(bundle) = bundle(&out_dir)? {
         for file in fs::read_dir(bundle)? {
             let file = file?;
             entries.push(format!("({:?}, include_bytes!({:?})),", file.file_name(), file.path()));
         }
     }
     entries.sort();
-    Ok(fs::write(out.join("bundle.rs"), format!("&[{}]", entries.concat()))?)
+    Ok(fs::write(out_dir.join("bundle.rs"), format!("&[{}]", entries.concat()))?)
 }
 
-/// The folder of the compiled files, if this build is to have them.
-fn bundle(out: &Path) -> Result<Option<PathBuf>> {
+/// Builds the bundle below `out_dir` if necessary, and returns its folder. `None` if this build of
+/// the program is not to have the site.
+fn bundle(out_dir: &Path) -> Result<Option<PathBuf>> {
     if let Ok(folder) = env::var("REGIONSCOPE_BUNDLE") {
         println!("cargo::rerun-if-changed={folder}");
         return Ok(Some(std::path::absolute(folder)?));
@@ -70,6 +71,7 @@ fn bundle(out: &Path) -> Result<Option<PathBuf>> {
     if !cfg!(feature = "site") || env::var("PROFILE")? != "release" {
         return Ok(None);
     }
+
     let root = Path::new(&env::var("CARGO_MANIFEST_DIR")?).join("../..");
     if !root.join("crates/xtask").is_dir() {
         println!("cargo::warning=built without the site, whose sources are only in the repository");
@@ -78,17 +80,24 @@ fn bundle(out: &Path) -> Result<Option<PathBuf>> {
     for source in SOURCES {
         println!("cargo::rerun-if-changed={}", root.join(source).display());
     }
+
     require_wasm_target()?;
-    let target = out.join("target");
+    build_bundle(&root, &out_dir.join("target")).map(Some)
+}
+
+/// Runs `xtask bundle` in the workspace `root` with progress, and returns the bundle's folder.
+fn build_bundle(root: &Path, target_dir: &Path) -> Result<PathBuf> {
     let mut cargo = Command::new(env::var("CARGO")?);
     cargo.args(["run", "--locked", "--package", "xtask", "--", "bundle"]).current_dir(root);
+    // The variables of the outer build would mislead the inner one.
     for (name, _) in env::vars_os() {
         if OUTER.iter().any(|prefix| name.to_string_lossy().starts_with(prefix)) {
             cargo.env_remove(name);
         }
     }
+
     tell("building the site's WebAssembly modules for the program, which takes minutes");
-    let mut xtask = cargo.env("CARGO_TARGET_DIR", &target).stdout(Stdio::piped()).spawn()?;
+    let mut xtask = cargo.env("CARGO_TARGET_DIR", target_dir).stdout(Stdio::piped()).spawn()?;
     let progress = xtask.stdout.take().ok_or("xtask has no output")?;
     for line in BufReader::new(progress).lines() {
         tell(&line?);
@@ -96,7 +105,7 @@ fn bundle(out: &Path) -> Result<Option<PathBuf>> {
     if !xtask.wait()?.success() {
         return Err("the site does not build; --no-default-features leaves it out".into());
     }
-    Ok(Some(target.join("bundle")))
+    Ok(target_dir.join("bundle"))
 }
 
 /// Prints a line of progress. Cargo shows a build script's output only after a failure, so the line
@@ -104,15 +113,16 @@ fn bundle(out: &Path) -> Result<Option<PathBuf>> {
 fn tell(line: &str) {
     eprintln!("{line}");
     if let Ok(mut terminal) = fs::OpenOptions::new().write(true).open("/dev/tty") {
-        let _unseen = writeln!(terminal, "\r\x1b[K{:>12} {}", "Site", line.trim_start());
+        let _ignored = writeln!(terminal, "\r\x1b[K{:>12} {}", "Site", line.trim_start());
     }
 }
 
-/// Fails before any work is done. Unlike xtask, an installation does not change the toolchain.
+/// Fails early if Rust's WebAssembly target is not installed. Unlike xtask, this does not add it:
+/// installing the program should not change the user's toolchain.
 fn require_wasm_target() -> Result<()> {
     let mut rustc = Command::new(env::var("RUSTC")?);
-    let printed = rustc.args(["--print", "target-libdir", "--target", WASM]).output()?.stdout;
-    if Path::new(String::from_utf8(printed)?.trim()).is_dir() {
+    let library_dir = rustc.args(["--print", "target-libdir", "--target", WASM]).output()?.stdout;
+    if Path::new(String::from_utf8(library_dir)?.trim()).is_dir() {
         return Ok(());
     }
     Err(format!(

@@ -1,3 +1,3 @@
-//! The wasm module of the plan's page.
+//! The wasm module of the page "Check your cluster".
 
 pub use diagnosis_page::*;

@@ -1,23 +1,23 @@
-//! What the tests and benches ask of the simulation in wasm: a module of its own, compiled from the
-//! same crates under the same profile as the page's, and loaded beside the page.
+//! Entry points for tests and benchmarks of the simulation in wasm. They form a separate module,
+//! compiled from the same crates with the same profile as the page's, and loaded next to it.
+//! A fingerprint is a hash of a run, by which tests check that wasm and native code agree.
 
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// Builds in the scenarios, which the page's module fetches.
+/// Provides the library's scenarios, which the page's own module would fetch.
 #[wasm_bindgen(start)]
 pub fn start() {
     scenario::library::provide(scenario::library::FILES.to_vec());
 }
 
-/// The fingerprint after the ten minutes that measurements have in common, in hexadecimal.
+/// The fingerprint after the benchmarks' standard ten minutes, in hexadecimal.
 #[wasm_bindgen]
 pub fn bench_workload_fingerprint() -> String {
     format!("{:016x}", sim_checks::bench_workload::ten_minutes().fingerprint())
 }
 
-/// The fingerprints, in hexadecimal and parted by spaces, at the end of an incident under the two
-/// releases that it contrasts; nothing for an id that is not in the library. The tests compare
-/// them with those that the same run has natively.
+/// The final fingerprints of an incident in the releases that it compares, in hexadecimal and
+/// separated by spaces. Empty for an ID that is not in the library.
 #[wasm_bindgen]
 pub fn incident_fingerprints(id: &str) -> String {
     let Some(scenario) = scenario::library::load(id) else { return String::new() };
@@ -25,12 +25,11 @@ pub fn incident_fingerprints(id: &str) -> String {
     let mut run = scenario::Run::of_releases(scenario, &releases, None)
         .expect("the incidents are built by the tests of their crate");
     run.run_to_end();
-    let prints = run.worlds().iter().map(|world| world.cluster.fingerprint());
-    prints.map(|print| format!("{print:016x}")).collect::<Vec<_>>().join(" ")
+    let fingerprints = run.worlds().iter().map(|simulated| simulated.cluster.fingerprint());
+    fingerprints.map(|fingerprint| format!("{fingerprint:016x}")).collect::<Vec<_>>().join(" ")
 }
 
-/// The fingerprint at the end of a random run, in hexadecimal: the tests compare it with the one
-/// that the same seed has natively.
+/// The final fingerprint of the random run with this seed, in hexadecimal.
 #[wasm_bindgen]
 pub fn sweep_fingerprint(seed: u32) -> String {
     format!("{:016x}", sim_checks::sweep::random_run(seed.into()).fingerprint)

@@ -1,7 +1,8 @@
-//! The page in a browser, in the words of a test: find, click, type, read, look.
+//! Drives the page in a browser for a test: finds elements, clicks, types and reads.
 //!
-//! Each action waits until the page is at rest, before and after, so that a test can go on as a
-//! person would. Everything else that may take a moment is waited for by its result, never by time.
+//! The page is *at rest* when no element has the attribute `data-busy`. Each action waits for that
+//! before and after, so that a test can proceed as a person would. Every other wait is for a
+//! condition, never for a fixed time.
 
 use std::cell::Cell;
 use std::fmt::Display;
@@ -23,15 +24,16 @@ use crate::{
 /// How long an element or a state of the page is waited for. It only ends a test that has failed.
 const PATIENCE: Duration = Duration::from_secs(180);
 
-/// How often one looks meanwhile.
+/// How often a condition is checked during a wait.
 const GLANCE: Duration = Duration::from_millis(50);
 
 /// Below this width, in CSS pixels, a page is on a phone.
 const PHONE: u32 = 600;
 
-/// Resolves to `true` when nothing has `data-busy` (see `web/src/effects/rest.rs`), or at last to
-/// the name of what still has. After an action it lets the browser paint first, because events such
-/// as a new size arrive with the next frame.
+/// A script that resolves to `true` when no element has `data-busy` (see
+/// `web/src/effects/rest.rs`), or after a timeout to the name of one that still has. After an
+/// action it lets the browser paint first, because events such as a resize arrive with the next
+/// frame.
 const AT_REST: &str =
     "const [paints] = arguments, busy = () => document.querySelector('[data-busy]');
     const painted = () => new Promise(done => requestAnimationFrame(() => setTimeout(done)));
@@ -56,7 +58,7 @@ const NEXT_FRAME: &str = "return document.hidden
 /// The Chromium processes that earlier tests have left for the next ones.
 static IDLE: Mutex<Vec<Running>> = Mutex::new(Vec::new());
 
-/// The number of [`Browser`]s that this program has made.
+/// The number of [`Browser`]s that this program has created.
 static MADE: AtomicU32 = AtomicU32::new(0);
 
 /// A browser with the page in it. Dropping it leaves a screenshot in `target/browser`, which
@@ -65,16 +67,16 @@ pub struct Browser {
     /// `None` only while it is dropped.
     running: Option<Running>,
     number: u32,
-    /// Its own name for loopback, if its process serves other tests too. A name is an origin, with
-    /// its own storage, caches and service worker.
+    /// Its own host name for loopback, if its process serves other tests too. Each name is an
+    /// origin, with its own storage, caches and service worker.
     host: Option<String>,
     address: String,
     waits_for_rest: Cell<bool>,
 }
 
 impl Browser {
-    /// Like [`Browser::blank`], with the lab at the start of tikv-18440, where time stands still,
-    /// and with its tools shown.
+    /// Like [`Browser::blank`], then opens the lab, paused at the start of tikv-18440, and shows
+    /// its tools.
     pub fn open() -> Result<Browser> {
         let browser = Browser::blank()?;
         crate::page::open_lab(&browser)?;
@@ -91,7 +93,7 @@ impl Browser {
         let mut browser = Browser::of(idle, true)?;
         browser.host = Some(format!("test-{}.localhost", browser.number));
         browser.emulate_media("prefers-reduced-motion", "reduce")?;
-        // They belong to the test before.
+        // Discard the errors of the previous test.
         browser.console_errors()?;
         Ok(browser)
     }
@@ -102,11 +104,13 @@ impl Browser {
         Browser::of(None, false)
     }
 
-    /// Errors unless REGIONSCOPE_PAGE holds the address of the lab, as `cargo xtask test` sets it.
+    /// Wraps a running browser, or starts one. Errors unless REGIONSCOPE_PAGE holds the address of
+    /// the lab, as `cargo xtask test` sets it.
     fn of(running: Option<Running>, is_shared: bool) -> Result<Browser> {
         let address = env::var("REGIONSCOPE_PAGE")
             .context("the page is not served; run `cargo xtask test browser`")?;
-        let (engine, number) = (Engine::asked_for()?, MADE.fetch_add(1, Ordering::Relaxed));
+        let engine = Engine::asked_for()?;
+        let number = MADE.fetch_add(1, Ordering::Relaxed);
         let folder = target().join("browser").join(format!("{}-{number}", engine.name()));
         let running = match running {
             None => Some(Running::start(engine, &folder, is_shared)?),
@@ -118,7 +122,7 @@ impl Browser {
         Ok(browser)
     }
 
-    /// Takes back the reduced motion, for a test of what moves.
+    /// Turns reduced motion off again, for a test of animations.
     pub fn allow_motion(&self) -> Result<()> {
         if self.engine() != Engine::Chromium {
             return Ok(());
@@ -126,14 +130,14 @@ impl Browser {
         self.emulate_media("prefers-reduced-motion", "no-preference")
     }
 
-    /// An address on loopback, as this browser has to call it.
+    /// Rewrites a loopback address to this browser's own host name, if it has one.
     pub fn own_address(&self, address: &str) -> String {
         address.replacen("127.0.0.1", self.host.as_deref().unwrap_or("127.0.0.1"), 1)
     }
 
-    /// Goes to the lab, with `rest` after its address: a query, a fragment, a file.
-    pub fn visit(&self, rest: &str) -> Result<()> {
-        self.go(&format!("{}{rest}", self.own_address(&self.address)))
+    /// Goes to the lab, with `suffix` after its address: a query, a fragment or a file.
+    pub fn visit(&self, suffix: &str) -> Result<()> {
+        self.go(&format!("{}{suffix}", self.own_address(&self.address)))
     }
 
     /// Goes to an address. The page that is left need not be at rest.
@@ -142,7 +146,7 @@ impl Browser {
         self.rest_after_action()
     }
 
-    /// Does what a person does, when the page is at rest, and waits until it is at rest again.
+    /// Performs a user's action once the page is at rest, and waits until it is at rest again.
     pub fn act(&self, action: impl FnOnce() -> Result<()>) -> Result<()> {
         if self.waits_for_rest.get() {
             self.rest(false)?;
@@ -151,12 +155,12 @@ impl Browser {
         self.rest_after_action()
     }
 
-    /// Lets the actions of `work` neither wait for the page nor be waited for, like a hasty person.
+    /// Runs `work` without waiting for the page's rest around its actions, like a hasty user.
     pub fn without_waiting<T>(&self, work: impl FnOnce() -> Result<T>) -> Result<T> {
-        let waited = self.waits_for_rest.replace(false);
-        let done = work();
-        self.waits_for_rest.set(waited);
-        done
+        let previous = self.waits_for_rest.replace(false);
+        let result = work();
+        self.waits_for_rest.set(previous);
+        result
     }
 
     /// Waits until no start, movement, replay, change of focus or deferred panel is pending.
@@ -168,6 +172,7 @@ impl Browser {
         if self.waits_for_rest.get() { self.rest(true) } else { Ok(()) }
     }
 
+    /// Waits until the page is at rest. With `paints`, lets the browser paint a frame first.
     fn rest(&self, paints: bool) -> Result<()> {
         self.wait_until("a document that stays", || {
             let answer = self.execute(AT_REST, &[json!(paints)])?;
@@ -192,12 +197,13 @@ impl Browser {
         self.find(&format!("[data-testid=\"{id}\"]"))
     }
 
-    /// The role and the name of each matching element, as a screen reader is told them.
+    /// The role and the name of each matching element, as a screen reader gets them.
     pub fn roles_and_names(&self, selector: &str) -> Result<Vec<[String; 2]>> {
-        let computed = |id, what| text(self.session().get_of(id, what)?);
+        let computed = |id, property| text(self.session().get_of(id, property)?);
         let ids = self.session().elements(selector)?;
-        let both = |id| Ok([computed(id, "computedrole")?, computed(id, "computedlabel")?]);
-        ids.iter().map(both).collect()
+        let role_and_name =
+            |id| Ok([computed(id, "computedrole")?, computed(id, "computedlabel")?]);
+        ids.iter().map(role_and_name).collect()
     }
 
     /// How many elements match the CSS `selector` at this moment.
@@ -208,12 +214,12 @@ impl Browser {
 
     /// Waits until exactly `count` elements match the CSS `selector`.
     pub fn wait_for_count(&self, selector: &str, count: u64) -> Result<()> {
-        let mut found = 0;
+        let mut actual = 0;
         let waited = self.wait_until(format!("{count} of {selector}"), || {
-            found = self.count(selector)?;
-            Ok(found == count)
+            actual = self.count(selector)?;
+            Ok(actual == count)
         });
-        waited.with_context(|| format!("{found} elements match"))
+        waited.with_context(|| format!("{actual} elements match"))
     }
 
     /// Focuses the first element that matches the CSS `selector`. Errors if it takes no focus.
@@ -255,17 +261,16 @@ impl Browser {
         self.act(|| self.without_waiting(|| self.touch(self.center(selector)?, 0)))
     }
 
-    /// Does `work` in the page of the frame that matches the CSS `selector`, wherever that page is
-    /// from.
+    /// Runs `work` inside the frame that matches the CSS `selector`, whatever its origin.
     pub fn within<T>(&self, selector: &str, work: impl FnOnce() -> Result<T>) -> Result<T> {
         self.session().enter(&self.find(selector)?.id()?)?;
-        let done = work();
+        let result = work();
         self.session().post("frame/parent", &json!({}))?;
-        done
+        result
     }
 
-    /// Waits until `holds` says so; `what` completes the sentence "there was never …". If the page
-    /// goes to another document meanwhile, that one is asked.
+    /// Waits until `holds` returns true; `what` completes the error "there was never …". If the
+    /// page navigates meanwhile, the wait continues on the new document.
     #[expect(clippy::disallowed_types, reason = "the time only ends a test that has failed")]
     pub fn wait_until(
         &self,
@@ -289,13 +294,13 @@ impl Browser {
         self.session().post("execute/sync", &json!({ "script": script, "args": arguments }))
     }
 
-    /// Runs a script that does what a person does, as an [action](Browser::act).
+    /// Runs a script that imitates a user, as an [action](Browser::act).
     pub fn run(&self, script: &str, arguments: &[Value]) -> Result<()> {
         self.act(|| self.execute(script, arguments).map(drop))
     }
 
-    /// Puts a text into the field whose `data-testid` is `id` at once, or chooses it in a list: key
-    /// by key it could take a minute.
+    /// Pastes a text into the field whose `data-testid` is `id`, or selects it in a list. Typing it
+    /// key by key could take a minute.
     pub fn type_all(&self, id: &str, text: &str) -> Result<()> {
         let paste = "const field = document.querySelector(`[data-testid=\"${arguments[0]}\"]`);
             field.value = arguments[1];
@@ -314,8 +319,8 @@ impl Browser {
     }
 
     /// Moves the mouse to a point, in CSS pixels of the window, and clicks if so asked.
-    pub fn mouse(&self, at: (f64, f64), clicks: bool) -> Result<()> {
-        let mut actions = vec![moved(at)];
+    pub fn mouse(&self, point: (f64, f64), clicks: bool) -> Result<()> {
+        let mut actions = vec![moved(point)];
         if clicks {
             actions.push(json!({ "type": "pointerDown", "button": 0 }));
             actions.push(json!({ "type": "pointerUp", "button": 0 }));
@@ -324,9 +329,9 @@ impl Browser {
     }
 
     /// Rests a finger on a point, in CSS pixels of the window, for `ms` milliseconds.
-    pub fn touch(&self, at: (f64, f64), ms: u64) -> Result<()> {
+    pub fn touch(&self, point: (f64, f64), ms: u64) -> Result<()> {
         let actions = [
-            moved(at),
+            moved(point),
             json!({ "type": "pointerDown", "button": 0 }),
             json!({ "type": "pause", "duration": ms }),
             json!({ "type": "pointerUp", "button": 0 }),
@@ -345,8 +350,8 @@ impl Browser {
         self.act(|| self.session().post("actions", &json!({ "actions": [device] })).map(drop))
     }
 
-    /// Makes the page `width` by `height` CSS pixels, below 600 as a phone with a touch screen.
-    /// Elsewhere it is the window, as near as that gets.
+    /// Resizes the page to `width` by `height` CSS pixels. Chromium emulates a phone with a touch
+    /// screen below 600; the other browsers resize their window as closely as they can.
     pub fn resize(&self, width: u32, height: u32) -> Result<()> {
         match self.engine() {
             Engine::Chromium => {
@@ -360,14 +365,14 @@ impl Browser {
             }
             Engine::Firefox | Engine::WebKit => {
                 let script = "return [outerWidth - innerWidth, outerHeight - innerHeight];";
-                let frame = self.execute(script, &[])?;
+                let border = self.execute(script, &[])?;
                 let outer =
-                    |inner: u32, at: usize| u64::from(inner) + frame[at].as_u64().unwrap_or(0);
+                    |inner: u32, axis: usize| u64::from(inner) + border[axis].as_u64().unwrap_or(0);
                 let rect = json!({ "width": outer(width, 0), "height": outer(height, 1) });
                 self.session().post("window/rect", &rect)?;
             }
         }
-        // The page learns its new size with the next frame, also when nobody waits for its rest.
+        // The page learns its new size with the next frame. Wait for that even `without_waiting`.
         self.execute(NEXT_FRAME, &[])?;
         self.rest_after_action()
     }
@@ -378,10 +383,10 @@ impl Browser {
         self.devtools("Emulation.setEmulatedMedia", &features)
     }
 
-    /// Has Chromium's developer tools carry out `command`.
+    /// Sends `command` to Chromium's developer tools.
     pub fn devtools(&self, command: &str, parameters: &Value) -> Result<()> {
-        let wish = json!({ "cmd": command, "params": parameters });
-        self.session().post("goog/cdp/execute", &wish).map(drop)
+        let request = json!({ "cmd": command, "params": parameters });
+        self.session().post("goog/cdp/execute", &request).map(drop)
     }
 
     /// Writes what the window shows to `target/screenshots/NAME.png` and returns its bytes.
@@ -424,10 +429,11 @@ impl Browser {
 
 impl Drop for Browser {
     fn drop(&mut self) {
-        // A test's error is not known here, so each leaves its last screen, under its name.
+        // Whether the test has failed is not known here, so every test leaves a screenshot.
         let test = thread::current().name().unwrap_or_default().replace("::", ".");
-        let shown = self.save_screenshot("browser", &format!("{test}-{}", self.number));
-        if self.host.is_some() && shown.is_ok() && self.running().replace_tabs().is_ok() {
+        let screenshot = self.save_screenshot("browser", &format!("{test}-{}", self.number));
+        // A shared process that still responds is left for the next test.
+        if self.host.is_some() && screenshot.is_ok() && self.running().replace_tabs().is_ok() {
             IDLE.lock().expect("nobody panics with the list").extend(self.running.take());
         }
     }
@@ -439,12 +445,13 @@ fn text(value: Value) -> Result<String> {
 
 /// Cargo's target folder.
 fn target() -> PathBuf {
-    let elsewhere = env::var_os("CARGO_TARGET_DIR");
-    elsewhere.map_or(project::root().join("target"), |target| project::root().join(target))
+    let configured = env::var_os("CARGO_TARGET_DIR");
+    configured.map_or(project::root().join("target"), |target| project::root().join(target))
 }
 
-/// A pointer that goes to a point of the window.
+/// The WebDriver action that moves a pointer to a point of the window.
 fn moved((x, y): (f64, f64)) -> Value {
-    let (x, y) = (x.round(), y.round());
-    json!({ "type": "pointerMove", "duration": 0, "x": x, "y": y, "origin": "viewport" })
+    json!({
+        "type": "pointerMove", "duration": 0, "x": x.round(), "y": y.round(), "origin": "viewport",
+    })
 }

@@ -26,7 +26,7 @@ pub fn assert_stated(count: usize, files: &[&str]) {
     }
 }
 
-/// Re-enacts a file's cases and gives how many runs passed; all must.
+/// Replays a file's cases, asserts that none fails, and returns the number that passed.
 #[track_caller]
 pub fn assert_all_pass(text: &str) -> usize {
     let outcomes = conform(text).unwrap_or_else(|error| panic!("no file of cases: {error}"));

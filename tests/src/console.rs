@@ -4,7 +4,7 @@ use scenario::{LineFilter, Request, Run, Target, parse};
 use tool_output::Answer;
 use view::Lang;
 
-/// What is answered to a line.
+/// Types a line into the run, and returns the console's answer.
 pub fn type_line(run: &mut Run, line: &str) -> String {
     let request = match parse(line) {
         Ok(request) => request,
@@ -21,7 +21,7 @@ pub fn type_line(run: &mut Run, line: &str) -> String {
     text
 }
 
-/// The first world's answer to the request that was issued last.
+/// The first cluster's answer to the request that was issued last.
 pub(crate) fn last_answer(run: &Run, request: &Request) -> Option<Answer> {
     let outcome = run.issued().last().expect("it was issued").outcomes[0].as_ref()?;
     Answer::of(&run.worlds()[0].cluster, request, outcome, Lang::En)

@@ -1,4 +1,4 @@
-//! The rules that every drawing keeps, whatever it shows.
+//! The rules of legibility that every drawing must follow, whatever it shows.
 
 use figure::drawing::{Drawing, Role, Shape, Text};
 use view::picture::Size;
@@ -12,13 +12,15 @@ pub fn faults(drawing: &Drawing, size: Size) -> Vec<String> {
     {
         faults.push(format!("it needs {:.0}×{:.0} px", drawing.width, drawing.height));
     }
+
     let texts = drawing.items.iter().filter_map(|item| match &item.shape {
         Shape::Text(text) => Some(text),
         Shape::Box(..) | Shape::Glyph(..) | Shape::Curve(_) | Shape::Tear(_) => None,
     });
     let texts: Vec<_> = texts.collect();
-    for (at, text) in texts.iter().enumerate() {
-        let (words, area) = (&text.words, text.area());
+    for (index, text) in texts.iter().enumerate() {
+        let words = &text.words;
+        let area = text.area();
         if text.size < f64::from(size.font) {
             faults.push(format!("“{words}” has {:.1} px", text.size));
         }
@@ -26,7 +28,7 @@ pub fn faults(drawing: &Drawing, size: Size) -> Vec<String> {
         if !is_within || area.band.top < 0.0 || area.band.bottom() > drawing.height {
             faults.push(format!("“{words}” leaves the picture"));
         }
-        for other in texts[..at].iter().filter(|other| other.area().overlaps(area)) {
+        for other in texts[..index].iter().filter(|other| other.area().overlaps(area)) {
             faults.push(format!("“{words}” runs into “{}”", other.words));
         }
         if is_between_replicas(text, drawing) {
@@ -37,9 +39,11 @@ pub fn faults(drawing: &Drawing, size: Size) -> Vec<String> {
             faults.push("a side is called degraded without a reason".to_owned());
         }
     }
-    for (at, control) in drawing.controls.iter().enumerate() {
-        let mut earlier = drawing.controls[..at].iter();
-        if earlier.any(|it| (it.cluster, &it.target) == (control.cluster, &control.target)) {
+
+    for (index, control) in drawing.controls.iter().enumerate() {
+        let mut earlier = drawing.controls[..index].iter();
+        if earlier.any(|other| (other.cluster, &other.target) == (control.cluster, &control.target))
+        {
             faults.push(format!("two controls are {}", control.target));
         }
     }
@@ -57,8 +61,10 @@ fn is_between_replicas(text: &Text, drawing: &Drawing) -> bool {
     });
     let offsets = Vec::from_iter(replicas.map(|control| control.area.band.middle() - y));
     let nearest = |sign: f64| {
-        offsets.iter().map(|it| it * sign).filter(|it| *it > 0.0).fold(f64::INFINITY, f64::min)
+        let distances = offsets.iter().map(|offset| offset * sign);
+        distances.filter(|distance| *distance > 0.0).fold(f64::INFINITY, f64::min)
     };
-    let (above, below) = (nearest(-1.0), nearest(1.0));
+    let above = nearest(-1.0);
+    let below = nearest(1.0);
     above.is_finite() && below < above + 0.6 * text.size
 }

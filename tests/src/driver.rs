@@ -10,8 +10,9 @@ use std::{thread, time::Duration};
 
 use anyhow::{Context, Result, bail};
 
-/// Runs its arguments, and ends its process group when its input is closed. Idle browsers are in a
-/// static list, which is never dropped, but the system closes the pipe when the tests exit.
+/// A shell script that runs its arguments, and ends its process group when its stdin is closed.
+/// Idle browsers are in a static list, which is never dropped, but the system closes the pipe when
+/// the tests exit.
 const GUARD: &str =
     "exec 3<&0; (read -r _ <&3; kill 0) >/dev/null 2>&1 & exec \"$@\" 3<&- </dev/null";
 
@@ -31,7 +32,7 @@ impl Driver {
     pub fn start(command: &Command) -> Result<Driver> {
         // One at a time, so that two drivers do not find the same port free.
         static STARTING: Mutex<()> = Mutex::new(());
-        let _turn = STARTING.lock().expect("nobody panics while starting a driver");
+        let _guard = STARTING.lock().expect("nobody panics while starting a driver");
         let port = free_port()?;
         let name = command.get_program().display();
 
@@ -84,7 +85,8 @@ impl Drop for Driver {
     }
 }
 
-/// Test programs that run at the same time begin their search in different places.
+/// Finds a free port. The search starts at an offset that depends on the process ID, so that test
+/// programs that run at the same time try different ports.
 fn free_port() -> Result<u16> {
     let skipped = process::id() as usize * 16 % PORTS.len();
     let mut ports = PORTS.cycle().skip(skipped).take(PORTS.len());

@@ -14,7 +14,7 @@ pub struct Element<'a> {
 }
 
 impl Element<'_> {
-    /// Clicks its middle, scrolling there first. Errors where something lies above it.
+    /// Scrolls it into view and clicks its middle. Errors if another element covers it.
     pub fn click(&self) -> Result<()> {
         self.act("click", &json!({}))
     }
@@ -44,32 +44,34 @@ impl Element<'_> {
         self.read("it[name] ?? null", name)
     }
 
+    /// Its WebDriver ID, as soon as the element exists.
     pub(crate) fn id(&self) -> Result<ElementId> {
-        let mut found = None;
+        let mut id = None;
         self.browser.wait_until(format!("an element {}", self.selector), || {
-            found = self.browser.session().elements(&self.selector)?.into_iter().next();
-            Ok(found.is_some())
+            id = self.browser.session().elements(&self.selector)?.into_iter().next();
+            Ok(id.is_some())
         })?;
-        Ok(found.expect("it was waited for"))
+        Ok(id.expect("it was waited for"))
     }
 
     fn act(&self, command: &str, body: &Value) -> Result<()> {
         let session = self.browser.session();
-        let done = self.browser.act(|| session.post_to(&self.id()?, command, body).map(drop));
-        done.with_context(|| format!("{command} on {}", self.selector))
+        let result = self.browser.act(|| session.post_to(&self.id()?, command, body).map(drop));
+        result.with_context(|| format!("{command} on {}", self.selector))
     }
 
-    /// Evaluates an expression of `it` and `name`, as soon as the element is there.
+    /// Evaluates a JavaScript expression, in which `it` is the element and `name` the argument, as
+    /// soon as the element exists.
     fn read(&self, expression: &str, name: &str) -> Result<Value> {
         let script = format!(
             "const it = document.querySelector(arguments[0]), name = arguments[1];
             return it && [{expression}];"
         );
-        let mut found = Value::Null;
+        let mut wrapped_value = Value::Null;
         self.browser.wait_until(format!("an element {}", self.selector), || {
-            found = self.browser.execute(&script, &[json!(self.selector), json!(name)])?;
-            Ok(found.is_array())
+            wrapped_value = self.browser.execute(&script, &[json!(self.selector), json!(name)])?;
+            Ok(wrapped_value.is_array())
         })?;
-        Ok(found[0].take())
+        Ok(wrapped_value[0].take())
     }
 }

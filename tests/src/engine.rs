@@ -1,5 +1,5 @@
-//! The browsers that the tests know: which one is asked for, how it is started, what it wrote to
-//! its console.
+//! The browsers that the tests support: how one is selected and started, and how its console is
+//! read.
 
 use std::{
     env, fs,
@@ -26,7 +26,7 @@ pub enum Engine {
 /// Chromium without its user interface, which takes most of the time of a start.
 const HEADLESS_SHELL: &str = "chromium-headless-shell";
 
-/// Chromium without a window and without its conversations with its maker.
+/// Chromium without a window and without background network traffic.
 const CHROMIUM_FLAGS: [&str; 9] = [
     "--headless=new",
     "--disable-gpu",
@@ -40,7 +40,7 @@ const CHROMIUM_FLAGS: [&str; 9] = [
 ];
 
 impl Engine {
-    /// The one that REGIONSCOPE_BROWSER names, or Chromium.
+    /// The engine that REGIONSCOPE_BROWSER names, or else Chromium.
     pub fn asked_for() -> Result<Engine> {
         match env::var("REGIONSCOPE_BROWSER").as_deref() {
             Err(_) | Ok("chromium") => Ok(Engine::Chromium),
@@ -89,6 +89,7 @@ impl Engine {
         }
     }
 
+    /// The WebDriver capabilities that start this browser. For `is_shared`, see [`Running::start`].
     fn capabilities(self, profile: &Path, is_shared: bool) -> Result<Value> {
         let program = self.program()?;
         Ok(match self {
@@ -118,10 +119,10 @@ impl Engine {
                     "binary": program,
                     "args": ["-headless"],
                     "prefs": {
-                        // What pages write to the console goes to the driver's output.
+                        // Sends the pages' console messages to the driver's output.
                         "devtools.console.stdout.content": true,
-                        // What it says itself, and its conversations with its maker, would end up
-                        // there, too.
+                        // Firefox's own messages, and those about its background network traffic,
+                        // would end up there too.
                         "app.shield.optoutstudies.enabled": false,
                         "nimbus.rollouts.enabled": false,
                         "messaging-system.log": "off",
@@ -138,8 +139,9 @@ impl Engine {
         })
     }
 
+    /// The path of the browser's executable.
     fn program(self) -> Result<PathBuf> {
-        // What lies beside the PATH, `cargo xtask test` names.
+        // MiniBrowser is not on the PATH, so `cargo xtask test` passes its path.
         if let (Engine::WebKit, Some(program)) = (self, env::var_os("MINIBROWSER")) {
             return Ok(program.into());
         }
@@ -147,8 +149,8 @@ impl Engine {
         let find = |name: &&str| {
             env::split_paths(&folders).map(|folder| folder.join(name)).find(|path| path.is_file())
         };
-        let found = self.programs().iter().find_map(find);
-        found.with_context(|| format!("no {} on the PATH", self.name()))
+        let program = self.programs().iter().find_map(find);
+        program.with_context(|| format!("no {} on the PATH", self.name()))
     }
 }
 
@@ -182,22 +184,21 @@ impl Running {
         &self.session
     }
 
-    /// The errors that pages have written to the console since the last call. In Chromium what the
-    /// Content Security Policy refuses and a file that is missing are among them. WebKit tells
-    /// none.
+    /// The errors that pages have written to the console since the last call. In Chromium they
+    /// include violations of the Content Security Policy and missing files. WebKit reports none.
     pub fn console_errors(&self) -> Result<Vec<String>> {
         match self.engine {
             Engine::Chromium => {
                 let entries = self.log("browser")?;
-                let word = |e: &Value, key: &str| e[key].as_str().unwrap_or_default().to_string();
-                let lines = entries.iter().filter(|entry| entry["level"] == "SEVERE");
-                Ok(lines.map(|entry| word(entry, "message")).collect())
+                let errors = entries.iter().filter(|entry| entry["level"] == "SEVERE");
+                let messages = errors.map(|entry| entry["message"].as_str().unwrap_or_default());
+                Ok(messages.map(str::to_string).collect())
             }
             Engine::Firefox => {
                 let mut lines = self.driver.printed();
-                // What comes from Firefox's own scripts is no page's.
-                let is_its_own = |line: &str| line.contains("resource://");
-                lines.retain(|line| line.starts_with("console.error") && !is_its_own(line));
+                // Errors of Firefox's own scripts are not the page's.
+                let is_internal = |line: &str| line.contains("resource://");
+                lines.retain(|line| line.starts_with("console.error") && !is_internal(line));
                 Ok(lines)
             }
             Engine::WebKit => Ok(Vec::new()),
@@ -206,20 +207,21 @@ impl Running {
 
     /// The addresses that pages have asked for since the last call. Only Chromium logs them.
     pub fn requests(&self) -> Result<Vec<String>> {
-        let mut asked = Vec::new();
+        let mut urls = Vec::new();
         for entry in self.log("performance")? {
             let text = entry["message"].as_str().context("an entry without a message")?;
             let message: Value = serde_json::from_str(text).context("an entry that is no JSON")?;
             let message = &message["message"];
             if message["method"] == "Network.requestWillBeSent" {
                 let url = message["params"]["request"]["url"].as_str();
-                asked.push(url.context("a request without an address")?.to_string());
+                urls.push(url.context("a request without an address")?.to_string());
             }
         }
-        Ok(asked)
+        Ok(urls)
     }
 
-    /// Leaves one new tab, which has no history, session storage, emulation or injected script.
+    /// Replaces all tabs by a new one, which has no history, session storage, emulation or injected
+    /// script.
     pub fn replace_tabs(&self) -> Result<()> {
         let switch = |tab: &Value| self.session.post("window", &json!({ "handle": tab }));
         let old = self.session.get("window/handles")?;

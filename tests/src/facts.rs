@@ -1,4 +1,5 @@
-//! What a script prints of a cluster, in short lines: ids and terms, nothing of the page's texts.
+//! The output of `print …` in test scripts: short lines about a cluster's state, which do not
+//! depend on the page's texts.
 
 use std::sync::Arc;
 
@@ -39,8 +40,8 @@ fn number(word: &str) -> u64 {
     word.parse().unwrap_or_else(|_| panic!("{word} is no number"))
 }
 
-/// Each region by its range, and where its running members, or PD, know another version of it; only
-/// lines that contain a text.
+/// A line for each region, by range, that also says where a running member or PD has another
+/// version of it. Only the lines that contain `text` are returned.
 fn regions(cluster: &Cluster, text: &str) -> Vec<String> {
     let mut regions: Vec<_> =
         cluster.region_ids().filter_map(|region| cluster.newest_region(region)).collect();
@@ -91,8 +92,10 @@ fn asleep(cluster: &Cluster) -> Vec<String> {
 fn peers(cluster: &Cluster, region: RegionId) -> Vec<String> {
     let peers = cluster.stores().filter_map(|store| store.peer(region));
     let line = |peer: &PeerFsm| {
-        let (term, last) = (peer.term(), peer.last_index());
-        let (committed, applied) = (peer.commit_index(), peer.applied_index());
+        let term = peer.term();
+        let last = peer.last_index();
+        let committed = peer.commit_index();
+        let applied = peer.applied_index();
         let merging = peer.merging_into().map(|target| format!(", merging into {target}"));
         format!(
             "{}@{} {:?} term {term} log {last} committed {committed} applied {applied}{}",
@@ -105,13 +108,13 @@ fn peers(cluster: &Cluster, region: RegionId) -> Vec<String> {
     peers.map(line).collect()
 }
 
-/// What PD calls each store.
+/// Each store's status in PD.
 fn stores(cluster: &Cluster) -> Vec<String> {
     let records = cluster.pd().stores().iter();
     records.map(|(id, record)| format!("{id} {}", record.status(cluster.now()).name())).collect()
 }
 
-/// How many regions each store leads, or one of them.
+/// The number of regions that each store leads; or only the store `only`, if that is not empty.
 fn leaders(cluster: &Cluster, only: &str) -> Vec<String> {
     let leaders = cluster.region_ids().filter_map(|region| cluster.leader_of(region));
     let leaders: Vec<StoreId> = leaders.map(PeerFsm::store).collect();
@@ -121,7 +124,8 @@ fn leaders(cluster: &Cluster, only: &str) -> Vec<String> {
     stores.map(|store| format!("store {store} leads {}", count(store))).collect()
 }
 
-/// What is left in a table of the rows that clients know to be written; they write to no other.
+/// Compares a table's rows, in TiKV and in TiFlash, with the acknowledged writes. The clients must
+/// write to no other table.
 fn rows(cluster: &Cluster, table: &str) -> Vec<String> {
     let written = cluster.client_stats().taken();
     let line = |from| match cluster.count_rows(table, from).expect("there is such a table") {
@@ -140,13 +144,14 @@ fn tables(cluster: &Cluster) -> Vec<String> {
             Ok(()) => "answered".to_owned(),
             Err(error) => format!("{error:?}"),
         };
-        let (name, wanted) = (&table.name, table.replica_count);
+        let name = &table.name;
+        let wanted = table.replica_count;
         format!("{name}: replicas {wanted}, {available}, progress {progress}, query {query}")
     };
     cluster.tidb().tables().map(line).collect()
 }
 
-/// Tries of clients' requests by what became of them.
+/// The attempts of clients' requests by outcome, without the counts that are zero.
 fn clients(cluster: &Cluster) -> Vec<String> {
     let stats = cluster.client_stats();
     let mut lines = Vec::new();
@@ -169,27 +174,29 @@ fn clients(cluster: &Cluster) -> Vec<String> {
     lines
 }
 
-/// The lines of a store's log that contain a text, each once.
+/// The distinct lines of a log that contain a text, with their counts. `what` is a store or `tidb`,
+/// followed by the text.
 fn log_lines(cluster: &Cluster, what: &str) -> Vec<String> {
     let (store, text) = what.split_once(' ').expect("a store or `tidb`, and a text");
-    let knobs = cluster.knobs();
-    let all = cluster.events().iter().flat_map(|event| log::lines(event, &knobs));
+    let behaviors = cluster.knobs();
+    let all = cluster.events().iter().flat_map(|event| log::lines(event, &behaviors));
     let file = match store {
         "tidb" => LogFile::TiDb,
         _ => LogFile::Store(StoreId(number(store))),
     };
-    let mut found: Vec<(String, u64)> = Vec::new();
+    let mut counted: Vec<(String, u64)> = Vec::new();
     for line in all.filter(|line| line.file == file && line.message.contains(text)) {
         let line = line.without_time();
-        match found.iter_mut().find(|(other, _)| *other == line) {
+        match counted.iter_mut().find(|(other, _)| *other == line) {
             Some((_, count)) => *count += 1,
-            None => found.push((line, 1)),
+            None => counted.push((line, 1)),
         }
     }
-    found.into_iter().map(|(line, count)| format!("{count} x {line}")).collect()
+    counted.into_iter().map(|(line, count)| format!("{count} x {line}")).collect()
 }
 
-/// What Rust prints with `{:?}`, without what only Rust needs: `PeerDown region 20 peer 23@4L`.
+/// Shortens the output of `{:?}` by Rust's punctuation and wrappers:
+/// `PeerDown region 20 peer 23@4L`.
 pub fn terse(debug: &str) -> String {
     let mut text = debug.to_owned();
     // The first bracket that closes belongs to the last one that was opened before it.
@@ -197,14 +204,14 @@ pub fn terse(debug: &str) -> String {
         let start = text[..end].rfind(['{', '(']).expect("a bracket that closes was opened");
         let is_name = |c: char| c.is_ascii_alphanumeric() || c == '_';
         let before = text[..start].trim_end();
-        let name = before.trim_end_matches(is_name).len();
-        let short = short(&before[name..], text[start + 1..end].trim());
-        text.replace_range(name..=end, &short);
+        let name_start = before.trim_end_matches(is_name).len();
+        let shortened = short(&before[name_start..], text[start + 1..end].trim());
+        text.replace_range(name_start..=end, &shortened);
     }
     text.replace('"', "")
 }
 
-/// A struct or a tuple that contains no other.
+/// The short form of a struct or a tuple that contains no other.
 fn short(name: &str, fields: &str) -> String {
     let field = |name: &str| {
         let (_, rest) = fields.split_once(&format!("{name}: ")).unwrap_or_default();
@@ -222,33 +229,44 @@ fn short(name: &str, fields: &str) -> String {
             format!("{}@{}{role}", field("id"), field("store"))
         }
         "Region" => {
-            let (id, start, end, peers) =
-                (field("id"), field("start"), field("end"), field("peers"));
-            format!("{id} {start}..{end} {} peers {}", field("epoch"), peers.replace(',', ""))
+            let range = format!("{}..{}", field("start"), field("end"));
+            let peers = field("peers").replace(',', "");
+            format!("{} {range} {} peers {peers}", field("id"), field("epoch"))
         }
         "RegionEpoch" => format!("conf_ver {} version {}", field("conf_ver"), field("version")),
         _ => {
-            // Equal events are counted, so that the number of a try says nothing more.
+            // Equal events are counted, so the number of the attempt adds nothing.
             let fields = fields.split_once(", attempt: ").map_or(fields, |(before, _)| before);
             format!("{name} {}", fields.replace(": ", " "))
         }
     }
 }
 
-/// A key in hexadecimal; `t_45_r_7` where it is of a table, as TiDB writes it.
+/// Rewrites the hexadecimal key of a table as TiDB prints it: `t_45_r_7`. Other keys stay as they
+/// are.
 fn key(hex: &str) -> String {
+    // An encoded key has groups of eight bytes and a marker byte: 18 digits each.
+    if hex.len() < 18 {
+        return hex.to_owned();
+    }
     let groups =
         hex.as_bytes().chunks(18).map(|group| String::from_utf8_lossy(&group[..group.len() - 2]));
-    let raw: String = if hex.len() < 18 { return hex.to_owned() } else { groups.collect() };
-    let number = |at: usize| {
-        let digits = raw.get(at..at + 16)?;
+    let raw: String = groups.collect();
+    let number_at = |offset: usize| {
+        let digits = raw.get(offset..offset + 16)?;
         u64::from_str_radix(digits, 16).ok().map(|number| (number ^ (1 << 63)).cast_signed())
     };
-    let Some(table) = number(2).filter(|_| raw.starts_with("74")) else { return hex.to_owned() };
-    let is_rows = raw.get(18..22) == Some("5F72");
-    match number(22).filter(|_| 36 < hex.len()) {
-        _ if !is_rows => format!("t_{table}"),
-        Some(row) => format!("t_{table}_r_{row}"),
-        None => format!("t_{table}_r"),
+
+    // 74 is `t`, and 5F72 is `_r`.
+    if !raw.starts_with("74") {
+        return hex.to_owned();
+    }
+    let Some(table) = number_at(2) else { return hex.to_owned() };
+    if raw.get(18..22) != Some("5F72") {
+        return format!("t_{table}");
+    }
+    match number_at(22) {
+        Some(row) if hex.len() > 36 => format!("t_{table}_r_{row}"),
+        Some(_) | None => format!("t_{table}_r"),
     }
 }

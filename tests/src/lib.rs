@@ -1,5 +1,6 @@
-//! What tests that span crates have in common: scripts with their records, clusters for what no
-//! script can express, reading our own sources, and driving a browser.
+//! Support code for the tests that span crates: scripts with their recorded output ([`script`]),
+//! clusters for tests that no script can express ([`rig`]), a reader of our own sources
+//! ([`source`]), and a browser driver ([`browser`]).
 
 pub mod browser;
 pub mod cases;

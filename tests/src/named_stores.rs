@@ -1,17 +1,18 @@
-//! tikv-18440 as it goes where PD survives: the sites are not switched, recovery names the failed
-//! stores, and their records are Tombstone until they are erased.
+//! A variant of tikv-18440 in which PD survives: the sites are not switched, recovery names the
+//! failed stores, and their records are Tombstone until they are erased.
 
 use scenario::{Scenario, library};
 
-/// The incident without the switch to the second site, in the same times.
+/// The incident without the switch to the second site, with the same timing.
 ///
 /// # Panics
 /// If the incident has changed so that its steps are not found.
 pub fn tikv_18440() -> Scenario {
     let text = library::text("tikv-18440").expect("it is in the library");
-    let found = "the sites are switched so";
-    let (before, rest) = text.split_once("    stop store 5,6,8,503\n").expect(found);
-    let (_, after) = rest.split_once("    start store 5,6,8,503\n    wait 40s\n").expect(found);
+    let expectation = "the sites are switched so";
+    let (before, rest) = text.split_once("    stop store 5,6,8,503\n").expect(expectation);
+    let (_, after) =
+        rest.split_once("    start store 5,6,8,503\n    wait 40s\n").expect(expectation);
     let after = after.replace("--auto-detect", "1,2,9,502");
     let erased = "    pd-ctl store remove-tombstone\n    pd-ctl config set max-replicas 3\n";
     let after = after.replacen("    pd-ctl config set max-replicas 3\n", erased, 1);

@@ -1,4 +1,4 @@
-//! An operator at a simulated cluster: saves what the tools print, and types advice as it is given.
+//! Acts as the operator of a simulated cluster: saves the tools' output, and types advice as given.
 
 use std::collections::BTreeMap;
 
@@ -29,10 +29,11 @@ const ANSWERS: [(&str, &str); 11] = [
     ("health.json", "pd-ctl health"),
 ];
 
-/// The logs are cut to the lines of so many events, as `tail` would cut them.
+/// The logs are cut to the lines of the last this many events, as `tail` would cut them.
 const LOGGED_EVENTS: usize = 1_000;
 
-/// A wait is given up after so many looks, which become rarer.
+/// The pauses between the queries of a wait, each with its number of repetitions. After the last,
+/// the wait fails.
 const LOOKS: [(usize, &str); 3] = [(6, "wait 10s"), (4, "wait 1m"), (6, "wait 5m")];
 
 /// The only cluster of a run.
@@ -47,11 +48,13 @@ pub fn files(run: &mut Run) -> Vec<(String, String)> {
     if !cluster(run).pd().members().has_majority() {
         files.push(("display.txt".to_owned(), type_line(run, "tiup cluster display")));
     }
+
     let cluster = cluster(run);
-    let (events, knobs) = (cluster.events(), cluster.knobs());
+    let events = cluster.events();
+    let behaviors = cluster.knobs();
     let mut logs: BTreeMap<LogFile, String> = BTreeMap::new();
     for event in &events[events.len().saturating_sub(LOGGED_EVENTS)..] {
-        for line in log::lines(event, &knobs) {
+        for line in log::lines(event, &behaviors) {
             *logs.entry(line.file).or_default() += &format!("{line}\n");
         }
     }
@@ -60,7 +63,7 @@ pub fn files(run: &mut Run) -> Vec<(String, String)> {
     files
 }
 
-/// What RegionScope understands of files.
+/// Reads files, given as (name, text), as the diagnosis does.
 pub fn read<'a>(files: impl IntoIterator<Item = &'a (String, String)>) -> Snapshot {
     let mut reader = Reader::default();
     for (name, text) in files {
@@ -79,12 +82,12 @@ pub fn follow(run: &mut Run, steps: &[PlannedCommand]) -> Result<(), String> {
     for step in steps {
         let mut line = step.command().replace("NEW_HOST_", &hosts);
         for store in cluster(run).stores() {
-            let (name, address) =
-                (format!("ADDRESS_OF_STORE_{}", store.id()), &store.meta().address);
-            line = replace_word(&line, &name, address);
+            let placeholder = format!("ADDRESS_OF_STORE_{}", store.id());
+            line = replace_word(&line, &placeholder, &store.meta().address);
             let directory = format!("DATA_DIR_OF_STORE_{}", store.id());
             line = replace_word(&line, &directory, &format!("/tikv/{}/data", store.id()));
         }
+
         match (step, step.until()) {
             (_, Some(until)) => wait(run, &line, until)?,
             // The simulation has no indexes to compare, and no shell that saves files.
@@ -103,7 +106,8 @@ pub fn follow(run: &mut Run, steps: &[PlannedCommand]) -> Result<(), String> {
             (PlannedCommand::PauseWrites, _) => {
                 ["load off", "wait 1m"].into_iter().try_for_each(|line| enter(run, line))?;
             }
-            // Its note says that an earlier cure may have removed the nodes.
+            // An unknown node is no error: the step's note says that an earlier cure may have
+            // removed it.
             _ => match enter(run, &line) {
                 Err(error) if error.contains("cannot find node id") => {}
                 result => result?,
@@ -130,6 +134,7 @@ pub fn enter(run: &mut Run, line: &str) -> Result<(), String> {
     Ok(())
 }
 
+/// Repeats `query`, with simulated pauses, until its answer meets the condition.
 fn wait(run: &mut Run, query: &str, until: Until) -> Result<(), String> {
     let mut answer = String::new();
     for pause in LOOKS.into_iter().flat_map(|(count, pause)| std::iter::repeat_n(pause, count)) {
@@ -147,7 +152,7 @@ fn wait(run: &mut Run, query: &str, until: Until) -> Result<(), String> {
     Err(format!("{query} never ends: {}", answer.lines().last().unwrap_or_default()))
 }
 
-/// `ADDRESS_OF_STORE_1` is also the beginning of `ADDRESS_OF_STORE_10`.
+/// Replaces whole words only: `ADDRESS_OF_STORE_1` is also the beginning of `ADDRESS_OF_STORE_10`.
 fn replace_word(line: &str, name: &str, with: &str) -> String {
     let replaced = |word: &str| if word == name { with.to_owned() } else { word.to_owned() };
     let words =

@@ -16,7 +16,7 @@ pub const STORES: &str = "[data-testid=live] [data-world='0'] [role=switch]";
 /// The Enter key, as a text for `send_keys`.
 pub const ENTER: &str = "\u{e007}";
 
-/// Opens the lab at the start of tikv-18440, where time stands still, and shows its tools.
+/// Opens the lab, paused at the start of tikv-18440, and shows its tools.
 pub fn open_lab(browser: &Browser) -> Result<()> {
     browser.visit("?incident=tikv-18440")?;
     show_tools(browser)?;
@@ -59,12 +59,12 @@ pub fn elapsed(browser: &Browser) -> Result<String> {
     ms.context("the clock says which moment is shown")
 }
 
-/// Moves the time line's handle to a place, as a finger would.
-pub fn scrub(browser: &Browser, place: f64) -> Result<()> {
+/// Moves the timeline's handle to a position, as a finger would.
+pub fn scrub(browser: &Browser, position: f64) -> Result<()> {
     let script = "const slider = document.querySelector('[data-testid=scrubber]');
         slider.value = arguments[0];
         slider.dispatchEvent(new Event('input', { bubbles: true }));";
-    browser.run(script, &[json!(place)])
+    browser.run(script, &[json!(position)])
 }
 
 /// Opens an incident of the list.

@@ -1,4 +1,4 @@
-//! The way through the playground, from the front page to the bug beside its fix.
+//! Walks through the playground, from the front page to the comparison of the bug with its fix.
 
 use anyhow::Result;
 use serde_json::json;

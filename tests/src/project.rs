@@ -53,14 +53,17 @@ fn collect(folder: &Path, ending: &str, paths: &mut Vec<PathBuf>) -> Result<()> 
     Ok(())
 }
 
-/// The names of the functions of ours that are tests.
+/// The names of all our test functions.
 pub fn test_names() -> Result<BTreeSet<String>> {
     let mut names = BTreeSet::new();
     for folder in ["crates", "tests"] {
         for file in files(folder, ".rs")? {
             for after in file.text.split("#[test]\n").skip(1) {
-                let name = after.trim_start().strip_prefix("fn ").and_then(|f| f.split('(').next());
-                names.extend(name.map(str::to_owned));
+                if let Some(signature) = after.trim_start().strip_prefix("fn ")
+                    && let Some(name) = signature.split('(').next()
+                {
+                    names.insert(name.to_owned());
+                }
             }
         }
     }

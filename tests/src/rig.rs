@@ -1,5 +1,5 @@
-//! A cluster for tests that no script can express: they compare runs, try many moments, or look
-//! inside.
+//! A cluster for tests that no script can express: they compare runs, try many timings, or inspect
+//! internal state.
 
 use scenario::{Request, parse};
 use sim::{Cluster, Command, EventKind, Knobs, Refusal, StoreId};
@@ -18,7 +18,7 @@ table 45 test.t tiflash 1 available
 region 10 table test.t rows .. leader 1 voters 1 2 3 learners 7
 ";
 
-/// A cluster that is asked for things in the words people type.
+/// A cluster that takes commands in their text form.
 pub struct Rig {
     pub cluster: Cluster,
 }
@@ -28,9 +28,9 @@ impl Rig {
     ///
     /// # Panics
     /// If the lines are wrong.
-    pub fn new(lines: &str, knobs: Knobs, seed: u64) -> Rig {
+    pub fn new(lines: &str, behaviors: Knobs, seed: u64) -> Rig {
         let scenario = script::cluster_of("world", lines);
-        let cluster = Cluster::new(&scenario.setup, knobs, seed);
+        let cluster = Cluster::new(&scenario.setup, behaviors, seed);
         Rig { cluster: cluster.expect("the parser has checked it") }
     }
 
@@ -46,7 +46,7 @@ impl Rig {
     /// Carries out a command.
     ///
     /// # Panics
-    /// If it is none, or is refused.
+    /// If the line is no command, or is refused.
     #[track_caller]
     pub fn ask(&mut self, line: &str) {
         self.try_ask(line).unwrap_or_else(|refusal| panic!("{line}: {refusal}"));
@@ -57,32 +57,33 @@ impl Rig {
         pass(&mut self.cluster, ms);
     }
 
-    /// Lets time pass until something is so, for at most `ms`.
+    /// Lets time pass until `condition` holds, for at most `ms`.
     ///
     /// # Panics
-    /// If it never is.
+    /// If it never holds.
     #[track_caller]
-    pub fn until(&mut self, ms: u64, is_so: impl Fn(&Cluster) -> bool) {
-        assert!(comes_true(&mut self.cluster, ms, 1, is_so), "it is still not so after {ms} ms");
+    pub fn until(&mut self, ms: u64, condition: impl Fn(&Cluster) -> bool) {
+        let holds = comes_true(&mut self.cluster, ms, 1, condition);
+        assert!(holds, "it is still not so after {ms} ms");
     }
 
-    pub fn has_seen(&self, is_it: impl Fn(&EventKind) -> bool) -> bool {
-        self.cluster.events().iter().any(|event| is_it(&event.kind))
+    pub fn has_seen(&self, matches: impl Fn(&EventKind) -> bool) -> bool {
+        self.cluster.events().iter().any(|event| matches(&event.kind))
     }
 
     /// The lines of a store's log with this message.
     pub fn lines(&self, store: u64, message: &str) -> Vec<LogLine> {
-        let knobs = self.cluster.knobs();
-        let all = self.cluster.events().iter().flat_map(|event| log::lines(event, &knobs));
+        let behaviors = self.cluster.knobs();
+        let all = self.cluster.events().iter().flat_map(|event| log::lines(event, &behaviors));
         let of_store = |line: &LogLine| line.file == LogFile::Store(StoreId(store));
         all.filter(|line| of_store(line) && line.message == message).collect()
     }
 }
 
-/// The command of a line.
+/// Parses a line as a command.
 ///
 /// # Panics
-/// If it is none.
+/// If the line is no command.
 #[track_caller]
 pub fn command(line: &str) -> Command {
     match parse(line) {
@@ -101,7 +102,8 @@ pub fn pass(cluster: &mut Cluster, ms: u64) {
     assert_eq!(cluster.broken_invariants(), [""; 0]);
 }
 
-/// Lets time pass until something is so, looking every so often. Returns whether it came to that.
+/// Lets time pass until `condition` holds, checking every `every_ms`. Returns whether it held
+/// within `within_ms`.
 ///
 /// # Panics
 /// If an invariant is broken.
@@ -110,11 +112,11 @@ pub fn comes_true(
     cluster: &mut Cluster,
     within_ms: u64,
     every_ms: u64,
-    is_so: impl Fn(&Cluster) -> bool,
+    condition: impl Fn(&Cluster) -> bool,
 ) -> bool {
-    let limit = cluster.now().after(within_ms);
-    while !is_so(cluster) {
-        if limit <= cluster.now() {
+    let deadline = cluster.now().after(within_ms);
+    while !condition(cluster) {
+        if cluster.now() >= deadline {
             return false;
         }
         pass(cluster, every_ms);

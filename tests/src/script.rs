@@ -1,4 +1,4 @@
-//! Behaviour as scripts: what is done to a cluster on top, what comes of it below.
+//! Tests of behavior as scripts: the commands to a cluster on top, their recorded results below.
 //!
 //! A file of `tests/scripts` begins with the lesson as a comment. Then come settings, and the
 //! cluster as scenario files describe it. After an empty line follow the commands as an operator
@@ -9,15 +9,15 @@
 //! - `show BecameLeader PeerDestroyed`: the events that are recorded
 //! - `seeds 5`: answers and printed facts are the same with each of these seeds
 //!
-//! A line that does not hold everywhere says in brackets where it does. Equal events between two
-//! commands are one line. `UPDATE_EXPECT=1` records; `SCRIPTS=merge` plays only files whose path
-//! contains the word.
+//! A *variant* is one release or knob value in which a script is played. A recorded line that does
+//! not hold in all variants lists its own in brackets. Equal events between two commands are one
+//! line. `UPDATE_EXPECT=1` records; `SCRIPTS=merge` plays only files whose path contains the word.
 
 use std::fmt::Write as _;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::thread;
 
-use scenario::{Outcome, Request, Run, Scenario, Target, library, parse};
+use scenario::{ClusterConfig, Outcome, Request, Run, Scenario, Target, library, parse};
 use sim::ids::{MINUTE, SECOND};
 use sim::release::Knob;
 use sim::{Command, Knobs, Millis, Release};
@@ -28,7 +28,7 @@ use crate::facts::{facts, terse};
 use crate::golden;
 use crate::project::{self, File};
 
-/// What divides a script from its record.
+/// The line that divides a script from its recorded results.
 const RULE: &str = "---\n";
 
 /// All scripts of the project.
@@ -39,10 +39,10 @@ pub fn all() -> Vec<File> {
     project::files("tests/scripts", ".script").expect("they are part of the project")
 }
 
-/// Plays every script and compares what comes of it with what is recorded.
+/// Plays every script, in parallel, and compares the results with the recorded ones.
 ///
 /// # Panics
-/// If a script cannot be read, or something else comes of it.
+/// If a script cannot be read, or its results differ.
 pub fn check_all() {
     let only = std::env::var("SCRIPTS").unwrap_or_default();
     let chosen: Vec<File> = all().into_iter().filter(|file| file.path.contains(&only)).collect();
@@ -55,7 +55,9 @@ pub fn check_all() {
     };
     thread::scope(|scope| {
         let workers = thread::available_parallelism().map_or(1, usize::from);
-        (0..workers).for_each(|_| drop(scope.spawn(work)));
+        for _ in 0..workers {
+            scope.spawn(work);
+        }
     });
 }
 
@@ -66,12 +68,12 @@ fn check(File { path, text }: &File) {
     golden::compare(&format!("../../{path}"), &format!("{script}{RULE}{recorded}"));
 }
 
-/// An event may name dozens of regions.
+/// The length at which a recorded event is cut: an event may name dozens of regions.
 const MOST_CHARACTERS: usize = 200;
 
 struct Script<'a> {
     path: &'a str,
-    /// The worlds it is played in, by what is written in brackets.
+    /// The variants to play, each with the name that the recorded lines have in brackets.
     worlds: Vec<(String, Knobs)>,
     /// The kinds of events that are recorded.
     shown: Vec<&'a str>,
@@ -79,42 +81,47 @@ struct Script<'a> {
     scenario: Scenario,
     /// Whether the scenario's own steps come first.
     is_incident: bool,
-    /// The lines after the empty one.
+    /// The commands: the lines after the first empty one.
     asked: &'a str,
 }
 
+/// A line of the recorded results.
 struct Line {
-    /// How many lines of the script had been asked.
+    /// The number of the script's commands that came before it.
     after: usize,
     at: Millis,
     text: String,
-    /// Equal events that followed, and the last one's moment.
+    /// The number of equal events that followed, and the time of the last.
     repeats: u64,
     last: Millis,
-    /// Whether it was asked for: a command, an answer or a printed fact.
+    /// Whether it is a command, an answer or a printed fact, and not an event.
     is_answer: bool,
 }
 
 impl<'a> Script<'a> {
     fn parse(path: &'a str, text: &'a str) -> Script<'a> {
-        let (head, asked) = text.split_once("\n\n").unwrap_or((text, ""));
-        let (mut worlds, mut shown, mut seeds, mut incident) = (Vec::new(), Vec::new(), 1, None);
+        let (head, commands) = text.split_once("\n\n").unwrap_or((text, ""));
+        let mut variants = Vec::new();
+        let mut shown = Vec::new();
+        let mut seeds = 1;
+        let mut incident = None;
         let mut cluster = String::new();
         for line in head.lines() {
             let (word, rest) = line.split_once(' ').unwrap_or((line, ""));
             let mut words = rest.split_whitespace();
             match word {
                 "releases" => {
-                    worlds.extend(words.map(|name| (name.to_owned(), release(name).knobs())))
+                    variants.extend(words.map(|name| (name.to_owned(), release(name).knobs())))
                 }
                 "knob" => {
                     let field = words.next().expect("the knob's name follows");
                     let releases: Vec<&str> = words.skip(1).collect();
                     for name in &releases {
-                        let of =
+                        let prefix =
                             if releases.len() == 1 { String::new() } else { format!("{name} ") };
-                        let values = values(field, release(name)).into_iter();
-                        worlds.extend(values.map(|(value, knobs)| (format!("{of}{value}"), knobs)));
+                        for (value, behaviors) in values(field, release(name)) {
+                            variants.push((format!("{prefix}{value}"), behaviors));
+                        }
                     }
                 }
                 "show" => shown.extend(words),
@@ -123,76 +130,88 @@ impl<'a> Script<'a> {
                 _ => cluster += &format!("{line}\n"),
             }
         }
-        if worlds.is_empty() {
-            worlds.push((String::new(), Release::V8_5_8.knobs()));
+
+        if variants.is_empty() {
+            variants.push((String::new(), Release::V8_5_8.knobs()));
         }
         let scenario = match incident {
             Some(id) => library::load(id).unwrap_or_else(|| panic!("{path}: no incident {id}")),
             None => cluster_of(path, &cluster),
         };
-        Script { path, worlds, shown, seeds, scenario, is_incident: incident.is_some(), asked }
+        let is_incident = incident.is_some();
+        Script { path, worlds: variants, shown, seeds, scenario, is_incident, asked: commands }
     }
 
-    /// What is recorded of all worlds.
+    /// Plays the script in every variant and with every seed, and returns the text to record.
     fn play(&self) -> String {
         let mut merged: Vec<(Line, Vec<&str>)> = Vec::new();
-        for (name, knobs) in &self.worlds {
-            let lines = self.play_in(*knobs, 1);
+        for (name, behaviors) in &self.worlds {
+            let lines = self.play_in(*behaviors, 1);
             for seed in 2..=self.seeds {
-                let again = self.play_in(*knobs, seed);
+                let again = self.play_in(*behaviors, seed);
                 let differs = format!("{} {name}: seed {seed} differs", self.path);
                 assert_eq!(answers(&lines), answers(&again), "{differs}");
             }
             merge(&mut merged, lines, name);
         }
+
         let mut recorded = String::new();
-        for (line, worlds) in merged {
-            let is_everywhere = worlds.len() == self.worlds.len();
-            let place =
-                if is_everywhere { String::new() } else { format!("[{}] ", worlds.join(", ")) };
+        for (line, variants) in merged {
+            let is_everywhere = variants.len() == self.worlds.len();
+            let brackets =
+                if is_everywhere { String::new() } else { format!("[{}] ", variants.join(", ")) };
             let repeats = match line.repeats {
                 0 => String::new(),
                 repeats => format!(" ({} times until {})", repeats + 1, clock(line.last)),
             };
             let is_detail = line.text.starts_with(' ');
             let at = if is_detail { " ".repeat(9) } else { clock(line.at) };
-            writeln!(recorded, "{at} {place}{}{repeats}", line.text).expect("a string takes all");
+            writeln!(recorded, "{at} {brackets}{}{repeats}", line.text)
+                .expect("a string takes all");
         }
         recorded
     }
 
-    /// What is recorded of one world.
-    fn play_in(&self, knobs: Knobs, seed: u64) -> Vec<Line> {
-        let run = Run::new(self.scenario.clone(), &[(None, knobs)], Some(seed));
+    /// Plays the script in one variant with one seed, and returns the lines to record.
+    fn play_in(&self, behaviors: Knobs, seed: u64) -> Vec<Line> {
+        let run = Run::new(
+            self.scenario.clone(),
+            &[ClusterConfig::from_behaviors(behaviors)],
+            Some(seed),
+        );
         let mut run = run.unwrap_or_else(|error| panic!("{}: {error}", self.path));
-        let (mut lines, mut seen) = (Vec::new(), 0);
+        let mut lines = Vec::new();
+        let mut seen_events = 0;
         if self.is_incident {
             run.run_to_end();
         }
-        for (asked, line) in self.asked.lines().filter(|line| !line.is_empty()).enumerate() {
-            seen = self.record(&run, asked, seen, &mut lines);
+
+        for (index, line) in self.asked.lines().filter(|line| !line.is_empty()).enumerate() {
+            seen_events = self.record(&run, index, seen_events, &mut lines);
             let is_wait = line.starts_with("wait ");
             if !is_wait {
-                lines.push(Line::answer(asked + 1, run.now(), format!("> {line}")));
+                lines.push(Line::answer(index + 1, run.now(), format!("> {line}")));
             }
             let answers = match line.strip_prefix("print ") {
                 Some(what) => facts(&run.worlds()[0].cluster, what),
                 None => self.ask(&mut run, line),
             };
-            // What happened while a wait was under way comes before what became of it.
+            // The events during a wait come before the wait's result.
             if is_wait && !answers.is_empty() {
-                seen = self.record(&run, asked, seen, &mut lines);
+                seen_events = self.record(&run, index, seen_events, &mut lines);
             }
             let answers = answers.iter().map(|text| format!("  {text}"));
-            lines.extend(answers.map(|text| Line::answer(asked + 1, run.now(), text)));
+            lines.extend(answers.map(|text| Line::answer(index + 1, run.now(), text)));
         }
-        self.record(&run, self.asked.lines().count(), seen, &mut lines);
+
+        self.record(&run, self.asked.lines().count(), seen_events, &mut lines);
         let broken = run.worlds()[0].cluster.broken_invariants();
         assert!(broken.is_empty(), "{}, seed {seed}: {broken:?}", self.path);
         lines
     }
 
-    /// Asks for something and waits until it is done. Returns what the tool answers beyond that.
+    /// Issues a line and waits until it is done. Returns the tool's answer, unless that only
+    /// reports success.
     fn ask(&self, run: &mut Run, line: &str) -> Vec<String> {
         let request = parse(line).unwrap_or_else(|error| panic!("{}: {error}", self.path));
         run.issue(request.clone(), Target::All);
@@ -212,7 +231,8 @@ impl<'a> Script<'a> {
         text.lines().filter(|line| !line.starts_with("Query OK")).map(str::to_owned).collect()
     }
 
-    /// Adds the events after the first `seen`, and returns how many there are.
+    /// Appends the events after the first `seen` to `lines`, if their kind is shown. Equal events
+    /// become one line. Returns the number of all events so far, as `seen` for the next call.
     fn record(&self, run: &Run, after: usize, seen: usize, lines: &mut Vec<Line>) -> usize {
         let events = run.worlds()[0].cluster.events();
         let first = lines.len();
@@ -226,8 +246,12 @@ impl<'a> Script<'a> {
             if !self.shown.contains(&text.split(' ').next().unwrap_or_default()) {
                 continue;
             }
+
             match lines[first..].iter_mut().find(|line| line.text == text) {
-                Some(line) => (line.repeats, line.last) = (line.repeats + 1, event.at),
+                Some(line) => {
+                    line.repeats += 1;
+                    line.last = event.at;
+                }
                 None => {
                     lines.push(Line { is_answer: false, ..Line::answer(after, event.at, text) })
                 }
@@ -237,8 +261,8 @@ impl<'a> Script<'a> {
     }
 }
 
-/// Last fields of events that only PD's log prints: a region as it was before, and PD's own words
-/// for a stage of recovery.
+/// The trailing fields of events that are not recorded, because only PD's log prints them: a region
+/// as it was before, and PD's output for a stage of recovery.
 const ONLY_LOGGED: [&str; 2] = [", before ", ", output "];
 
 impl Line {
@@ -247,29 +271,31 @@ impl Line {
     }
 }
 
-/// Puts the lines of another world among those of the ones before it.
-fn merge<'a>(merged: &mut Vec<(Line, Vec<&'a str>)>, lines: Vec<Line>, world: &'a str) {
-    let mut from = 0;
+/// Merges the lines of another variant into `merged`, where each line has the names of the variants
+/// that printed it. The lines of each variant keep their order.
+fn merge<'a>(merged: &mut Vec<(Line, Vec<&'a str>)>, lines: Vec<Line>, variant: &'a str) {
+    let mut position = 0;
     for line in lines {
         let is_same = |(other, _): &(Line, Vec<&str>)| {
             let key = |line: &Line| (line.after, line.at, line.repeats, line.last);
             key(other) == key(&line) && other.text == line.text
         };
-        if let Some(found) = merged[from..].iter().position(is_same) {
-            from += found;
-            merged[from].1.push(world);
+        if let Some(offset) = merged[position..].iter().position(is_same) {
+            position += offset;
+            let (_, variants) = &mut merged[position];
+            variants.push(variant);
         } else {
-            let later = merged[from..]
+            let first_later = merged[position..]
                 .iter()
-                .position(|(other, _)| (line.after, line.at) < (other.after, other.at));
-            from = later.map_or(merged.len(), |later| from + later);
-            merged.insert(from, (line, vec![world]));
+                .position(|(other, _)| (other.after, other.at) > (line.after, line.at));
+            position = first_later.map_or(merged.len(), |offset| position + offset);
+            merged.insert(position, (line, vec![variant]));
         }
-        from += 1;
+        position += 1;
     }
 }
 
-/// What does not depend on the seed: who leads does.
+/// The texts that must not depend on the seed: all but the events, and without who leads.
 fn answers(lines: &[Line]) -> Vec<&str> {
     let answers = lines.iter().filter(|line| line.is_answer);
     answers.filter_map(|line| line.text.split(", leader ").next()).collect()
@@ -279,24 +305,24 @@ fn release(name: &str) -> Release {
     Release::from_name(name).unwrap_or_else(|| panic!("there is no release {name}"))
 }
 
-/// The knobs of a release with each value of one of them, by the value's name.
+/// A release's behaviors with each value of the knob `field`, each with the value's name.
 fn values(field: &str, release: Release) -> Vec<(String, Knobs)> {
     let knob = Knob::ALL.iter().find(|knob| knob.field() == field);
     let knob = knob.unwrap_or_else(|| panic!("there is no knob {field}"));
-    let with = |value| {
+    let with_value = |value| {
         let knobs = knob.set(release.knobs(), value);
         let text = format!("{knobs:?}");
         let (_, rest) = text.split_once(&format!("{field}: ")).expect("it is one of its fields");
         let name = rest.split([',', ' ']).next().unwrap_or_default();
         (name.to_owned(), knobs)
     };
-    (0..knob.values()).map(with).collect()
+    (0..knob.values()).map(with_value).collect()
 }
 
-/// The scenario of a cluster, with the texts that each must have.
+/// A minimal scenario around the lines of a cluster, with placeholders for the required texts.
 ///
 /// # Panics
-/// If the lines describe none.
+/// If the lines do not describe a cluster.
 pub fn cluster_of(path: &str, cluster: &str) -> Scenario {
     let text = format!(
         "scenario script\ntitle en -\ntitle zh -\nopening en -\nopening zh -\nseed 1\nend 1ms\n\

@@ -83,6 +83,7 @@ fn lock(state: &Mutex<State>) -> MutexGuard<'_, State> {
     state.lock().expect("nobody panics with the lock")
 }
 
+/// Serves a file of the current site, with the injected failure if it applies to the request.
 fn answer(request: &Request, state: &Mutex<State>) -> Response {
     let mut response = server::respond(request, |path| {
         let path = path.strip_prefix(BASE)?;

@@ -1,25 +1,25 @@
-//! Reads Rust source roughly, as the tidiness tests need it: where text ends and code begins, and
-//! where a function does. No parser: what is rare enough in our own sources is left out.
+//! Scans Rust source for the tidiness tests: finds comments, literals and the extent of functions.
+//! It is not a parser, and ignores syntax that is rare in our own sources.
 
 use std::ops::Range;
 
-/// `source` with everything in comments and literals replaced by spaces. Lines keep their number
-/// and each character its place, so that what is found in the result can be looked up in `source`.
+/// `source` with everything in comments and literals replaced by spaces. All characters keep their
+/// positions, so that a match in the result can be looked up in `source`.
 pub fn code_only(source: &str) -> String {
     let characters: Vec<char> = source.chars().collect();
     let mut code = characters.clone();
-    let mut at = 0;
-    while at < characters.len() {
-        let Some(end) = text_end(&characters, at) else {
-            at += 1;
+    let mut index = 0;
+    while index < characters.len() {
+        let Some(end) = text_end(&characters, index) else {
+            index += 1;
             continue;
         };
-        for character in &mut code[at..end] {
+        for character in &mut code[index..end] {
             if *character != '\n' {
                 *character = ' ';
             }
         }
-        at = end;
+        index = end;
     }
     code.into_iter().collect()
 }
@@ -28,23 +28,24 @@ pub fn code_only(source: &str) -> String {
 pub fn string_literals(source: &str) -> Vec<String> {
     let characters: Vec<char> = source.chars().collect();
     let mut literals = Vec::new();
-    let mut at = 0;
-    while at < characters.len() {
-        let Some(end) = text_end(&characters, at) else {
-            at += 1;
+    let mut index = 0;
+    while index < characters.len() {
+        let Some(end) = text_end(&characters, index) else {
+            index += 1;
             continue;
         };
-        if characters[at] == '"' {
-            literals.push(characters[at + 1..end.saturating_sub(1).max(at + 1)].iter().collect());
+        if characters[index] == '"' {
+            literals
+                .push(characters[index + 1..end.saturating_sub(1).max(index + 1)].iter().collect());
         }
-        at = end;
+        index = end;
     }
     literals
 }
 
-/// Where the comment or literal that starts at `at` ends; None where none starts there.
-fn text_end(characters: &[char], at: usize) -> Option<usize> {
-    let rest = &characters[at..];
+/// Where the comment or literal that starts at `index` ends; None where none starts there.
+fn text_end(characters: &[char], index: usize) -> Option<usize> {
+    let rest = &characters[index..];
     let length = match rest {
         ['/', '/', ..] => rest.iter().position(|c| *c == '\n').unwrap_or(rest.len()),
         ['/', '*', ..] => {
@@ -52,25 +53,28 @@ fn text_end(characters: &[char], at: usize) -> Option<usize> {
             close.map_or(rest.len(), |inside| inside + 4)
         }
         ['"', ..] => string_length(rest),
-        ['\'', '\\', ..] => rest.iter().skip(3).position(|c| *c == '\'').map_or(2, |i| i + 4),
+        ['\'', '\\', ..] => {
+            rest.iter().skip(3).position(|c| *c == '\'').map_or(2, |offset| offset + 4)
+        }
         ['\'', _, '\'', ..] => 3,
-        ['r', '"' | '#', ..] if !is_word_before(characters, at) => raw_string_length(rest)?,
+        ['r', '"' | '#', ..] if !is_word_before(characters, index) => raw_string_length(rest)?,
         _ => return None,
     };
-    Some(at + length)
+    Some(index + length)
 }
 
-fn is_word_before(characters: &[char], at: usize) -> bool {
-    let before = at.checked_sub(1).map(|index| characters[index]);
+/// Whether the character at `index` continues an identifier. The `b` of `br"…"` does not count.
+fn is_word_before(characters: &[char], index: usize) -> bool {
+    let before = index.checked_sub(1).map(|index| characters[index]);
     before.is_some_and(|c| c != 'b' && (c.is_alphanumeric() || c == '_'))
 }
 
 fn string_length(rest: &[char]) -> usize {
-    let mut at = 1;
-    while at < rest.len() && rest[at] != '"' {
-        at += if rest[at] == '\\' { 2 } else { 1 };
+    let mut index = 1;
+    while index < rest.len() && rest[index] != '"' {
+        index += if rest[index] == '\\' { 2 } else { 1 };
     }
-    (at + 1).min(rest.len())
+    (index + 1).min(rest.len())
 }
 
 /// The length of a raw string; None for a raw identifier such as `r#type`.
@@ -89,42 +93,44 @@ fn raw_string_length(rest: &[char]) -> Option<usize> {
 /// A function with a body.
 pub struct Function {
     pub name: String,
-    /// Its place in the characters of the source.
+    /// Its range in the characters of the source.
     pub characters: Range<usize>,
 }
 
 /// The functions of `code`, which is what [`code_only`] returns, in order; nested ones too.
 pub fn functions(code: &str) -> Vec<Function> {
     let characters: Vec<char> = code.chars().collect();
-    let mut found = Vec::new();
+    let mut functions = Vec::new();
     for start in starts_of_word(&characters, "fn") {
         let name = characters[start + 2..].iter().skip_while(|c| c.is_whitespace());
         let name: String = name.take_while(|c| c.is_alphanumeric() || **c == '_').collect();
         // A type such as `fn(u64) -> u64` has no name, and a trait's method may have no body.
-        let Some(end) = body_end(&characters, start).filter(|_| !name.is_empty()) else {
-            continue;
-        };
-        found.push(Function { name, characters: start..end });
+        if !name.is_empty()
+            && let Some(end) = body_end(&characters, start)
+        {
+            functions.push(Function { name, characters: start..end });
+        }
     }
-    found
+    functions
 }
 
+/// The positions at which `word` occurs as a whole word.
 fn starts_of_word(characters: &[char], word: &str) -> Vec<usize> {
     let word: Vec<char> = word.chars().collect();
     let is_part = |c: Option<&char>| c.is_some_and(|c| c.is_alphanumeric() || *c == '_');
-    let stands_alone = |at: &usize| {
-        let before = at.checked_sub(1).and_then(|before| characters.get(before));
-        !is_part(before) && !is_part(characters.get(at + word.len()))
+    let stands_alone = |index: &usize| {
+        let before = index.checked_sub(1).and_then(|before| characters.get(before));
+        !is_part(before) && !is_part(characters.get(index + word.len()))
     };
-    let matches = characters.windows(word.len()).enumerate().filter(|(_, seen)| *seen == word);
-    matches.map(|(at, _)| at).filter(stands_alone).collect()
+    let matches = characters.windows(word.len()).enumerate().filter(|(_, window)| *window == word);
+    matches.map(|(index, _)| index).filter(stands_alone).collect()
 }
 
 /// Where the body of the function that starts at `start` closes; None where it has none.
 fn body_end(characters: &[char], start: usize) -> Option<usize> {
     let mut brackets = 0_usize;
     let mut braces = 0_usize;
-    for (at, character) in characters.iter().enumerate().skip(start) {
+    for (index, character) in characters.iter().enumerate().skip(start) {
         match character {
             '(' | '[' => brackets += 1,
             ')' | ']' => brackets = brackets.checked_sub(1)?,
@@ -133,7 +139,7 @@ fn body_end(characters: &[char], start: usize) -> Option<usize> {
             '}' => {
                 braces = braces.checked_sub(1)?;
                 if braces == 0 {
-                    return Some(at);
+                    return Some(index);
                 }
             }
             _ => {}

@@ -1,8 +1,8 @@
-//! A cluster as TiKV's own tests have it, in their words: a few stores, one region over all keys,
-//! and a PD that does nothing but what it is told. TiKV: `components/test_raftstore`.
+//! A cluster like those of TiKV's own tests, with their helpers: a few stores, one region over all
+//! keys, and a PD that schedules nothing by itself. TiKV: `components/test_raftstore`.
 //!
-//! Everything goes through the commands people type, and through the clock. Their clusters tick
-//! every 10 ms, ours as TiKV by default, so what they wait is told in election timeouts.
+//! Everything goes through typed commands and the simulated clock. TiKV's test clusters tick every
+//! 10 ms, and ours at TiKV's default rate, so their waits are converted to election timeouts.
 
 use std::collections::BTreeMap;
 
@@ -18,13 +18,13 @@ use crate::rig::{self, command};
 
 pub const ELECTION_MS: u64 = ELECTION_TICKS as u64 * TICK_MS;
 
-/// How long anything that has to happen is waited for: their helpers poll for two seconds, which
-/// are eight of their election timeouts.
+/// How long a condition is waited for: TiKV's helpers poll for two seconds, which are eight of
+/// their election timeouts.
 const PATIENCE: u64 = 8 * ELECTION_MS;
 
 pub const SEEDS: std::ops::RangeInclusive<u64> = 1..=5;
 
-/// The region that everything is about.
+/// The region under test.
 pub const REGION: RegionId = RegionId(1);
 
 /// The peer of store N has the id 10 + N.
@@ -36,12 +36,17 @@ pub struct TikvCluster {
 
 impl TikvCluster {
     /// `stores` stores, each with a voter of the region.
-    pub fn new(stores: u64, knobs: Knobs, seed: u64) -> TikvCluster {
-        TikvCluster::with_learners(stores, &[], knobs, seed)
+    pub fn new(stores: u64, behaviors: Knobs, seed: u64) -> TikvCluster {
+        TikvCluster::with_learners(stores, &[], behaviors, seed)
     }
 
-    /// The same, with learners instead of voters on some of the stores.
-    pub fn with_learners(stores: u64, learners: &[u64], knobs: Knobs, seed: u64) -> TikvCluster {
+    /// Like [`TikvCluster::new`], with learners instead of voters on the stores `learners`.
+    pub fn with_learners(
+        stores: u64,
+        learners: &[u64],
+        behaviors: Knobs,
+        seed: u64,
+    ) -> TikvCluster {
         let ids = 1..=stores;
         let peers = ids.clone().map(|id| Peer {
             id: PeerId(10 + id),
@@ -55,18 +60,23 @@ impl TikvCluster {
             epoch: RegionEpoch { version: 1, conf_ver: 1 },
             peers: peers.collect(),
         };
-        TikvCluster::of(ids.map(store).collect(), vec![region], knobs, seed)
+        TikvCluster::of(ids.map(store).collect(), vec![region], behaviors, seed)
     }
 
-    /// These regions on these stores; who leads is for them to find out.
+    /// A cluster of these stores and regions, with scheduling halted. Each region's first voter
+    /// campaigns at once.
     pub fn of(
         stores: Vec<StoreSetup>,
         regions: Vec<Region>,
-        knobs: Knobs,
+        behaviors: Knobs,
         seed: u64,
     ) -> TikvCluster {
         let regions = regions.into_iter().map(|region| RegionSetup {
-            leader: region.peers.iter().find(|p| p.role == PeerRole::Voter).map(|p| p.store),
+            leader: region
+                .peers
+                .iter()
+                .find(|peer| peer.role == PeerRole::Voter)
+                .map(|peer| peer.store),
             region,
             missing: SortedSet::new(),
             tombstones: SortedMap::new(),
@@ -76,7 +86,7 @@ impl TikvCluster {
         let max_replicas = stores.len() as u64;
         let regions = regions.collect();
         let setup = Setup { stores, regions, max_replicas, ..Setup::default() };
-        let cluster = Cluster::new(&setup, knobs, seed).expect("the setup is right");
+        let cluster = Cluster::new(&setup, behaviors, seed).expect("the setup is right");
         let mut cluster = TikvCluster { cluster, next_step: 1 };
         cluster.tell("pd-ctl config set halt-scheduling true");
         cluster.wait(ELECTION_MS);
@@ -105,13 +115,13 @@ impl TikvCluster {
         rig::pass(&mut self.cluster, ms);
     }
 
-    /// Lets time pass until something is so, second by second. Returns whether it came to that.
+    /// Lets time pass until `holds` is true, tick by tick. Returns whether that happened in time.
     #[track_caller]
     pub fn comes_true(&mut self, within_ms: u64, holds: impl Fn(&Cluster) -> bool) -> bool {
         rig::comes_true(&mut self.cluster, within_ms, TICK_MS, holds)
     }
 
-    /// The same, of what has to come true.
+    /// Waits until `holds` is true, and panics with the description `what` if it never is.
     #[track_caller]
     pub fn until(&mut self, what: &str, holds: impl Fn(&Cluster) -> bool) {
         assert!(self.comes_true(PATIENCE, holds), "it never came to this: {what}");
@@ -126,23 +136,24 @@ impl TikvCluster {
     /// TiKV: `must_transfer_leader`.
     #[track_caller]
     pub fn transfer_leader(&mut self, store: u64) {
-        self.until("a member leads", |c| c.leader_of(REGION).is_some());
+        self.until("a member leads", |cluster| cluster.leader_of(REGION).is_some());
         if self.leader() != Some(store) {
             self.tell(&format!("pd-ctl operator add transfer-leader {REGION} {store}"));
         }
-        self.until(&format!("store {store} leads"), |c| {
-            c.leader_of(REGION).is_some_and(|leader| leader.store().0 == store)
+        self.until(&format!("store {store} leads"), |cluster| {
+            cluster.leader_of(REGION).is_some_and(|leader| leader.store().0 == store)
         });
-        // PD's operator ends once it has heard of it.
-        self.until("the operator has ended", |c| c.pd().operator(REGION).is_none());
+        // The operator ends once PD has heard of the new leader.
+        self.until("the operator has ended", |cluster| cluster.pd().operator(REGION).is_none());
     }
 
-    /// Waits until no peer believes in a leader any more: their client looks for one for so long
-    /// before it gives up. TiKV: `confirm_quorum_is_lost`, `must_wait_for_leader_expire`.
+    /// Waits until no peer knows a leader any more, and checks that a write is refused. TiKV's test
+    /// client looks for a leader that long. TiKV: `confirm_quorum_is_lost`,
+    /// `must_wait_for_leader_expire`.
     #[track_caller]
     pub fn quorum_is_lost(&mut self) {
-        self.until("nobody believes in a leader", |c| {
-            let mut peers = c.stores().filter_map(|store| store.peer(REGION));
+        self.until("nobody believes in a leader", |cluster| {
+            let mut peers = cluster.stores().filter_map(|store| store.peer(REGION));
             peers.all(|peer| peer.leader_id().is_none())
         });
         assert_eq!(self.put(), Err(Refusal::NoLeader(REGION)));
@@ -151,7 +162,7 @@ impl TikvCluster {
     /// A client writes.
     ///
     /// # Errors
-    /// What it is answered at once.
+    /// The immediate refusal, if there is one.
     #[track_caller]
     pub fn put(&mut self) -> Result<(), Refusal> {
         self.ask(&format!("tikv-test put {REGION}"))
@@ -160,18 +171,20 @@ impl TikvCluster {
     /// A client writes until its write is applied. TiKV: `must_put`.
     #[track_caller]
     pub fn must_put(&mut self) {
-        self.until("a member leads who serves clients", |c| {
-            c.leader_of(REGION).is_some_and(|leader| leader.force_leader().is_none())
+        self.until("a member leads who serves clients", |cluster| {
+            cluster.leader_of(REGION).is_some_and(|leader| leader.force_leader().is_none())
         });
         assert_eq!(self.put(), Ok(()));
         let leader = self.cluster.leader_of(REGION).expect("it has just taken a write");
-        let (term, index) = (leader.term(), leader.last_index());
-        self.until("the write is applied", |c| {
-            c.leader_of(REGION).is_some_and(|l| l.term() == term && index <= l.applied_index())
+        let term = leader.term();
+        let index = leader.last_index();
+        self.until("the write is applied", |cluster| {
+            let leader = cluster.leader_of(REGION);
+            leader.is_some_and(|leader| leader.term() == term && leader.applied_index() >= index)
         });
     }
 
-    /// Reads and writes are refused by a force leader. TiKV:
+    /// Asserts that the force leader refuses reads and writes. TiKV:
     /// `must_get_error_recovery_in_progress`.
     #[track_caller]
     pub fn serves_nobody(&mut self) {
@@ -181,8 +194,8 @@ impl TikvCluster {
         }
     }
 
-    /// The members on the stores given up are removed one by one, force leader ends, and clients
-    /// are served again: how most of their tests end.
+    /// The end of most of TiKV's tests: removes the members on the `failed` stores one by one, ends
+    /// the force leader on `store`, and checks that writes succeed again.
     #[track_caller]
     pub fn recovers_on(&mut self, store: u64, failed: &[u64]) {
         self.remove_peers(failed);
@@ -210,20 +223,20 @@ impl TikvCluster {
         peers.into_iter().map(|peer| (peer.store.0, peer.role)).collect()
     }
 
-    /// Lets PD's leader of the region change members until that is done, as their PD repeats its
-    /// operators. TiKV: `must_add_peer`, `must_remove_peer`, `must_joint_confchange`.
+    /// Repeats a change of members until it is applied, as TiKV's test PD repeats its operators.
+    /// TiKV: `must_add_peer`, `must_remove_peer`, `must_joint_confchange`.
     #[track_caller]
     pub fn change_peers(&mut self, changes: &str) {
         let before = self.conf_ver();
         for _ in 0..PATIENCE / TICK_MS {
-            if before < self.conf_ver() {
+            if self.conf_ver() > before {
                 break;
             }
             // A region that looks for a leader, or has a change under way, is asked again.
             drop(self.ask(&format!("tikv-test change-peer {REGION} {changes}")));
             self.wait(TICK_MS);
         }
-        assert!(before < self.conf_ver(), "it never came to this: {changes}");
+        assert!(self.conf_ver() > before, "it never came to this: {changes}");
     }
 
     fn conf_ver(&self) -> u64 {
@@ -245,12 +258,12 @@ impl TikvCluster {
     #[track_caller]
     pub fn replace_by_learner(&mut self, store: u64, id: u64) {
         self.remove_peers(&[store]);
-        self.until("the old peer is gone", |c| {
-            c.store(StoreId(store)).is_some_and(|store| store.peer(REGION).is_none())
+        self.until("the old peer is gone", |cluster| {
+            cluster.store(StoreId(store)).is_some_and(|store| store.peer(REGION).is_none())
         });
         self.change_peers(&format!("add-learner {id}@{store}"));
-        self.until("the learner has its data", |c| {
-            let peer = c.store(StoreId(store)).and_then(|store| store.peer(REGION));
+        self.until("the learner has its data", |cluster| {
+            let peer = cluster.store(StoreId(store)).and_then(|store| store.peer(REGION));
             peer.is_some_and(PeerFsm::is_initialized)
         });
     }
@@ -274,8 +287,8 @@ impl TikvCluster {
     /// Waits for the store's report.
     #[track_caller]
     pub fn reported(&mut self, store: u64, step: u64) -> Vec<PeerReport> {
-        self.until(&format!("store {store} reports for step {step}"), |c| {
-            c.pd().last_report(StoreId(store)).is_some_and(|report| report.step == step)
+        self.until(&format!("store {store} reports for step {step}"), |cluster| {
+            cluster.pd().last_report(StoreId(store)).is_some_and(|report| report.step == step)
         });
         let report = self.report(store, step).expect("it has just come");
         report.peer_reports.clone()
@@ -287,8 +300,8 @@ impl TikvCluster {
         self.plan(store, &format!("force-leader {REGION} failed {}", list(failed)))
     }
 
-    /// Orders force leader and waits for the report. Like theirs it does not look whether the peer
-    /// became one. TiKV: `must_enter_force_leader`.
+    /// Orders force leader and waits for the report. Like TiKV's helper, it does not check that the
+    /// peer became one. TiKV: `must_enter_force_leader`.
     #[track_caller]
     pub fn enter_force_leader(&mut self, store: u64, failed: &[u64]) -> Vec<PeerReport> {
         let step = self.order_force_leader(store, failed);
@@ -301,11 +314,11 @@ impl TikvCluster {
         self.is_in_phase(store, ForceLeaderPhase::ForceLeader);
     }
 
-    /// Waits until the store's peer is so far on its way to force leader.
+    /// Waits until the store's peer is in this phase of becoming force leader.
     #[track_caller]
     pub fn is_in_phase(&mut self, store: u64, phase: ForceLeaderPhase) {
-        self.until(&format!("store {store} is in {phase:?}"), |c| {
-            let peer = c.store(StoreId(store)).and_then(|store| store.peer(REGION));
+        self.until(&format!("store {store} is in {phase:?}"), |cluster| {
+            let peer = cluster.store(StoreId(store)).and_then(|store| store.peer(REGION));
             peer.is_some_and(|peer| peer.force_leader() == Some(phase))
         });
     }
@@ -343,14 +356,14 @@ impl TikvCluster {
 /// Store 2 was the only voter of three members, and was handing its vote to store 1 when it failed,
 /// and store 3 with it: the region is in a joint state that it need only leave.
 #[track_caller]
-pub fn residual_joint_state(knobs: Knobs, seed: u64) -> TikvCluster {
-    let mut cluster = TikvCluster::new(3, knobs, seed);
+pub fn residual_joint_state(behaviors: Knobs, seed: u64) -> TikvCluster {
+    let mut cluster = TikvCluster::new(3, behaviors, seed);
     cluster.transfer_leader(2);
     cluster.replace_by_learner(1, 21);
     cluster.replace_by_learner(3, 23);
     cluster.change_peers("add-voter 21@1 add-learner 12@2");
-    cluster.until("store 1 knows", |c| {
-        let peer = c.store(StoreId(1)).and_then(|store| store.peer(REGION));
+    cluster.until("store 1 knows", |cluster| {
+        let peer = cluster.store(StoreId(1)).and_then(|store| store.peer(REGION));
         peer.is_some_and(|peer| peer.region().in_joint_state())
     });
     cluster.stop(&[2, 3]);
@@ -358,11 +371,11 @@ pub fn residual_joint_state(knobs: Knobs, seed: u64) -> TikvCluster {
     cluster
 }
 
-/// A force leader on store 3, with the step of the plan and what was its last index before. Stores
-/// 1 and 2 are given up; nobody says so of the learner on store 4, which answers as little.
+/// A cluster with a force leader on store 3, the step of its plan, and its last log index before.
+/// Stores 1 and 2 are declared failed. The learner on store 4 is stopped too, but not declared.
 #[track_caller]
-pub fn led_beside_a_silent_learner(knobs: Knobs, seed: u64) -> (TikvCluster, u64, u64) {
-    let mut cluster = TikvCluster::with_learners(4, &[4], knobs, seed);
+pub fn led_beside_a_silent_learner(behaviors: Knobs, seed: u64) -> (TikvCluster, u64, u64) {
+    let mut cluster = TikvCluster::with_learners(4, &[4], behaviors, seed);
     cluster.transfer_leader(3);
     cluster.must_put();
     cluster.stop(&[1, 2, 4]);
@@ -379,7 +392,7 @@ pub fn led_beside_a_silent_learner(knobs: Knobs, seed: u64) -> (TikvCluster, u64
     (cluster, step, last)
 }
 
-/// A TiKV store whose first heartbeat to PD leaves at once.
+/// The setup of a running TiKV store without labels.
 pub fn store(id: u64) -> StoreSetup {
     StoreSetup {
         meta: StoreMeta {

@@ -1,4 +1,4 @@
-//! The little of W3C WebDriver that our browser tests speak: JSON over HTTP, one call at a time.
+//! The small part of W3C WebDriver that the browser tests use: JSON over HTTP, one call at a time.
 
 use std::error::Error;
 use std::fmt::{self, Display};
@@ -10,14 +10,14 @@ use serde_json::{Value, json};
 /// The key under which WebDriver names an element, fixed by the W3C's recommendation.
 const ELEMENT_KEY: &str = "element-6066-11e4-a52e-4f735466cecf";
 
-/// How long the driver may take for one answer. Scripts may run two minutes, and then a bit.
+/// How long the driver may take for one answer: a little longer than a script may run.
 const PATIENCE: Duration = Duration::from_secs(150);
 
 /// How long a script in the page may run.
 const SCRIPT_LIMIT: Duration = Duration::from_secs(120);
 
-/// How the drivers say that the page has gone to another document during a command. Chromium's says
-/// that a script has timed out.
+/// The drivers' error texts for a page that has navigated away during a command. Chromium's driver
+/// reports it as a script timeout.
 const LEFT: [&str; 4] =
     ["script timeout", "aborted by navigation", "document unloaded", "Document was unloaded"];
 
@@ -46,19 +46,19 @@ impl Session {
     /// Asks the driver at `port` for a browser with these `capabilities`.
     pub fn new(port: u16, mut capabilities: Value) -> Result<Session> {
         capabilities["timeouts"] = json!({ "script": SCRIPT_LIMIT.as_millis() as u64 });
-        let wish = json!({ "capabilities": { "alwaysMatch": capabilities } });
+        let body = json!({ "capabilities": { "alwaysMatch": capabilities } });
         let driver = format!("http://127.0.0.1:{port}/session");
-        let answer = ask(minreq::post(&driver), Some(&wish)).context("no browser")?;
+        let answer = ask(minreq::post(&driver), Some(&body)).context("no browser")?;
         let id = answer["sessionId"].as_str().context("a session without an id")?;
         Ok(Session { address: format!("{driver}/{id}") })
     }
 
-    /// Reads what is at `path` of this session.
+    /// Sends a GET request to `path` of this session.
     pub fn get(&self, path: &str) -> Result<Value> {
         ask(minreq::get(format!("{}/{path}", self.address)), None)
     }
 
-    /// Does what `path` of this session stands for.
+    /// Sends the command at `path` of this session.
     pub fn post(&self, path: &str, body: &Value) -> Result<Value> {
         ask(minreq::post(format!("{}/{path}", self.address)), Some(body))
     }
@@ -75,14 +75,14 @@ impl Session {
 
     /// The elements that match the CSS `selector`, in the order of the document.
     pub fn elements(&self, selector: &str) -> Result<Vec<ElementId>> {
-        let wish = json!({ "using": "css selector", "value": selector });
-        let answer = self.post("elements", &wish)?;
+        let body = json!({ "using": "css selector", "value": selector });
+        let answer = self.post("elements", &body)?;
         let elements = answer.as_array().context("not a list of elements")?;
         let ids = elements.iter().map(|element| element[ELEMENT_KEY].as_str());
         ids.map(|id| Ok(ElementId(id.context("an element without an id")?.to_string()))).collect()
     }
 
-    /// Goes into a frame: what follows is asked of its page.
+    /// Switches to a frame: later commands apply to its page.
     pub fn enter(&self, frame: &ElementId) -> Result<()> {
         self.post("frame", &json!({ "id": { ELEMENT_KEY: frame.0 } })).map(drop)
     }
@@ -92,13 +92,13 @@ impl Session {
         self.get(&format!("element/{}/{path}", element.0))
     }
 
-    /// Does what `path` stands for to `element`, such as `click`.
+    /// Sends the command `path`, such as `click`, to `element`.
     pub fn post_to(&self, element: &ElementId, path: &str, body: &Value) -> Result<Value> {
         self.post(&format!("element/{}/{path}", element.0), body)
     }
 }
 
-/// Sends one request and returns the answer's value, or what the driver says went wrong.
+/// Sends one request, and returns the response's `value` or the driver's error.
 fn ask(request: minreq::Request, body: Option<&Value>) -> Result<Value> {
     let mut request = request.with_timeout(PATIENCE.as_secs());
     if let Some(body) = body {

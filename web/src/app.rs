@@ -1,4 +1,7 @@
-//! The root: owns the model, the timers and the listeners, and carries out effects.
+//! The root component. It owns the [`Model`], passes it the browser's events as messages, carries
+//! out the [`Effect`]s that it returns, and schedules the animation frames in which time passes.
+//! A *picture* is the drawing of the clusters; it is published through a feed, outside Yew's
+//! redraw.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -31,10 +34,10 @@ use crate::opening::Opened;
 
 /// How long one frame may simulate, in milliseconds, so that drawing keeps its share.
 const WORK_MS: f64 = 8.0;
-/// The same while a run is replayed: nothing is drawn then.
+/// The same while a run is replayed, when there is little to draw.
 const REPLAY_MS: f64 = 14.0;
 
-/// Shows the page in place of its poster.
+/// Shows the app in place of the page's static picture.
 pub(crate) fn show(opened: Opened) {
     if let Some(root) = effects::element("app") {
         let props = Props { opened: Rc::new(Cell::new(Some(opened))) };
@@ -44,7 +47,7 @@ pub(crate) fn show(opened: Opened) {
 
 #[derive(Properties)]
 pub(crate) struct Props {
-    /// Until it is taken.
+    /// The model, until [`App`] takes it over.
     opened: Rc<Cell<Option<Opened>>>,
 }
 
@@ -57,21 +60,25 @@ impl PartialEq for Props {
 /// The page.
 pub(crate) struct App {
     model: Model,
+    /// `None` in an embedded cluster, which leaves the reader's storage alone.
     storage: Option<RunStorage<BrowserArea>>,
+    /// Hands each frame of the picture to its component.
     feed: Rc<SceneFeed>,
     /// Whether the first run has been drawn.
     is_ready: bool,
+    /// The animation frame that has been requested.
     frame: Option<AnimationFrame>,
-    /// Takes the place of the next frame while only the browser has something to move.
+    /// A timer in place of the next frame, while the browser animates all that moves.
     doze: Option<Timeout>,
-    /// Held while the next frames finish something that has begun.
+    /// Marks the page as busy, for the browser tests, while a replay or a movement is unfinished.
     busy: Option<Busy>,
-    /// Held until a change is drawn, which Yew may do in several turns.
+    /// Marks the page as busy until a change is drawn, which Yew may do in several turns.
     drawing: Option<Busy>,
     /// The element that gets the focus once it is drawn.
     focus: Option<String>,
     /// The part of a picture that had the focus before the redraw.
     focused_part: Option<effects::Focus>,
+    /// The timestamp of the last frame; `None` while no frames are requested.
     last_frame: Option<f64>,
     send: Callback<Msg>,
     _keys: Option<EventListener>,
@@ -92,20 +99,23 @@ pub(crate) struct App {
 type Shortcuts = Rc<Cell<Option<(Mode, bool)>>>;
 
 fn shortcuts_of(model: &Model) -> Option<(Mode, bool)> {
-    model.shows_run().then_some((model.mode, model.settings.shortcuts))
+    model.activity().shows_run().then_some((model.mode, model.settings.shortcuts))
 }
 
 impl Component for App {
     type Message = Msg;
     type Properties = Props;
 
+    /// Takes over the model that was prepared behind the static picture, and installs the
+    /// listeners.
     fn create(ctx: &Context<Self>) -> App {
         let Opened { model, effects, storage } =
             ctx.props().opened.take().expect("the page is shown once");
         let shortcuts = Rc::new(Cell::new(shortcuts_of(&model)));
         // These gestures would bypass the choice of actions in an embedded cluster.
-        let gestures = (model.mode != Mode::Embed).then(|| listen_to_gestures(ctx)).flatten();
-        let has_overview = model.mode == Mode::Course;
+        let gestures = if model.mode == Mode::Embed { None } else { listen_to_gestures(ctx) };
+        let is_course = model.mode == Mode::Course;
+
         let mut app = App {
             model,
             storage,
@@ -121,8 +131,8 @@ impl Component for App {
             shortcuts,
             _gestures: gestures,
             _fragment: listen_to_fragment(ctx),
-            _return: has_overview.then(|| listen_to_return(ctx)).flatten(),
-            _storage: if has_overview { listen_to_storage(ctx) } else { None },
+            _return: if is_course { listen_to_return(ctx) } else { None },
+            _storage: if is_course { listen_to_storage(ctx) } else { None },
             leave_guard: None,
             _story: screen::on_parent_line(ctx.link().callback(ScreenMsg::FromStory)),
             line: None,
@@ -134,32 +144,37 @@ impl Component for App {
         app
     }
 
+    /// Passes a message to the model, carries out its effects, and moves the picture on. Returns
+    /// whether the page has to be redrawn.
     fn update(&mut self, ctx: &Context<Self>, mut msg: Msg) -> bool {
         if crash::has_crashed() {
             return false;
         }
-        // An early click hit the static picture, so it has no point in this one yet.
-        if let Msg::Screen(ScreenMsg::Touch(target, world, at @ None)) = &mut msg {
-            *at = screen::focus_part(target, *world);
+        // A click on the static picture, before the app had loaded, has no point in this one yet.
+        if let Msg::Screen(ScreenMsg::Touch(target, cluster, point @ None)) = &mut msg {
+            *point = screen::focus_part(target, *cluster);
         }
-        let is_tick = matches!(msg, Msg::Frame(_)) && self.model.playback.clock.is_playing();
-        let mut passed = 0.0;
-        let update = if let Msg::Frame(at) = msg {
-            passed = (at - self.last_frame.replace(at).unwrap_or(at)).max(0.0);
-            (self.frame, self.doze) = (None, None);
-            if self.model.has_work() { self.frame(passed) } else { Update::default() }
+
+        let is_clock_frame = matches!(msg, Msg::Frame(_)) && self.model.playback.clock.is_playing();
+        let mut elapsed_ms = 0.0;
+        let update = if let Msg::Frame(timestamp) = msg {
+            elapsed_ms = self.note_frame(timestamp);
+            if self.model.has_work() { self.frame(elapsed_ms) } else { Update::default() }
         } else {
             self.model.update(msg)
         };
+
         let redraw = self.perform(ctx, update);
         if redraw {
             self.focused_part = effects::Focus::in_picture().or(self.focused_part.take());
-            if !is_tick {
+            // A running clock redraws all the time, and must not keep the page busy.
+            if !is_clock_frame {
                 self.drawing = Some(Busy::begin());
             }
         }
-        let is_still = screen::setting("data-motion").is_some_and(|motion| motion == "less");
-        self.feed.publish(self.model.draw_scene(passed.min(LONGEST_FRAME_MS), !is_still));
+
+        let has_motion = screen::setting("data-motion").as_deref() != Some("less");
+        self.feed.publish(self.model.draw_scene(elapsed_ms.min(LONGEST_FRAME_MS), has_motion));
         if let Some(line) = self.model.line_for_story() {
             screen::tell_parent(&line);
         }
@@ -172,7 +187,8 @@ impl Component for App {
         page::page(&self.model, &self.feed, &self.send)
     }
 
-    fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
+    /// Does what needs the new elements in the document, such as moving the focus.
+    fn rendered(&mut self, ctx: &Context<Self>, is_first_render: bool) {
         self.drawing = None;
         if let Some(part) = self.focused_part.take() {
             part.keep();
@@ -180,21 +196,28 @@ impl Component for App {
         if let Some(id) = self.focus.take() {
             effects::focus(&id);
         }
-        let title = self.model.classroom.title(self.model.run().scenario(), self.model.lang);
-        title.inspect(|title| effects::set_title(title));
+        if let Some(title) =
+            self.model.classroom.title(self.model.run().scenario(), self.model.lang)
+        {
+            effects::set_title(&title);
+        }
         if let Some(line) = self.line.take() {
             editor::select_line(line);
         }
-        if first {
-            let (resized, seen) = (self.send.clone(), self.send.clone());
-            screen::watch_room(move |room| resized.emit(ScreenMsg::Resized(room).into()));
-            screen::watch_sight(move |is_seen| seen.emit(ScreenMsg::InSight(is_seen).into()));
+
+        if is_first_render {
+            let send = self.send.clone();
+            screen::watch_room(move |size| send.emit(ScreenMsg::Resized(size).into()));
+            let send = self.send.clone();
+            screen::watch_sight(move |is_visible| send.emit(ScreenMsg::InSight(is_visible).into()));
         }
+        // Once the first run is drawn, the model gets the clicks that the static picture collected.
         if !self.is_ready && self.model.screen.room.is_some() && !self.model.is_replaying() {
             self.is_ready = true;
             let clicks = screen::setting("data-touch").unwrap_or_default();
             self.send.emit(ScreenMsg::Ready(clicks).into());
         }
+
         self.ask_for_frame(ctx);
         if self.model.sheet.is_some() {
             effects::show_sheet();
@@ -203,27 +226,39 @@ impl Component for App {
 }
 
 impl App {
-    /// Lets the model work for one frame, `passed` milliseconds after the last.
-    fn frame(&mut self, passed: f64) -> Update {
-        let mut update = self.model.update(Msg::Frame(passed));
-        let work_ms = if self.model.is_replaying() { REPLAY_MS } else { WORK_MS };
-        let until = effects::now_ms() + work_ms;
-        while self.model.work() && effects::now_ms() < until {}
-        let end = self.model.end_frame();
-        update.redraw |= end.redraw;
-        update.effects.extend(end.effects);
+    /// Notes that the requested frame has arrived. Returns the milliseconds since the last one.
+    fn note_frame(&mut self, timestamp: f64) -> f64 {
+        self.frame = None;
+        self.doze = None;
+        let previous = self.last_frame.replace(timestamp).unwrap_or(timestamp);
+        (timestamp - previous).max(0.0)
+    }
+
+    /// Lets the model simulate one frame, `elapsed_ms` after the last, within the time budget.
+    fn frame(&mut self, elapsed_ms: f64) -> Update {
+        let mut update = self.model.update(Msg::Frame(elapsed_ms));
+        let budget_ms = if self.model.is_replaying() { REPLAY_MS } else { WORK_MS };
+        let deadline = effects::now_ms() + budget_ms;
+        while self.model.work() && effects::now_ms() < deadline {}
+
+        let result = self.model.end_frame();
+        update.redraw |= result.redraw;
+        update.effects.extend(result.effects);
         update
     }
 
+    /// Saves the journal of all runs in browser storage, and tells the model whether that worked.
+    /// The crash handler gets a copy, to offer it as a download.
     fn keep(&mut self, runs: &str) {
-        let Some(stored) = &mut self.storage else { return };
-        let is_stored = stored.save(runs, storage::unix_ms());
+        let Some(run_storage) = &mut self.storage else { return };
+        let is_stored = run_storage.save(runs, storage::unix_ms());
         crash::hold_runs(journal::FILE_NAME, runs, is_stored);
         crash::reset_count();
         self.send.emit(Msg::Saving(SavingMsg::Stored(is_stored)));
     }
 
-    /// Carries out an effect on the course's storage, which an embedded lesson leaves alone.
+    /// Carries out an effect on the course's storage, which an embedded lesson leaves alone. While
+    /// some work could not be stored, the browser asks before it leaves the page.
     fn keep_course(&mut self, ctx: &Context<Self>, effect: &Effect) {
         if self.storage.is_none() {
             return;
@@ -231,6 +266,7 @@ impl App {
         let (shared, tab) = (storage::shared(), storage::tab());
         let update = self.model.classroom.keep(effect, &shared, &tab, storage::unix_ms());
         self.perform(ctx, update);
+
         if !self.model.classroom.has_unsaved_work() {
             self.leave_guard = None;
         } else if self.leave_guard.is_none() {
@@ -243,59 +279,96 @@ impl App {
         effects::defer(ms, move || send.emit(msg));
     }
 
+    /// Notes that the tab's run contains what the address asks for, so that a reload continues the
+    /// run instead of opening the address again.
     fn mark_address_applied(&self) {
-        let Some(stored) = &self.storage else { return };
-        stored.set_applied(&share::address().request());
-        // Any count tells the next page that it was reloaded.
+        let Some(run_storage) = &self.storage else { return };
+        run_storage.set_applied(&share::address().request());
+        // A stored crash count, even of zero, tells the next page that it was reloaded.
         if crash::count().is_none() {
             crash::reset_count();
         }
     }
 
+    /// Schedules the next `Msg::Frame` if the model needs one: as an animation frame, or with a
+    /// timer if the model allows the page to sleep until then.
     fn ask_for_frame(&mut self, ctx: &Context<Self>) {
-        if self.model.is_at_rest() || self.model.is_suspended() {
-            self.busy = None;
-        } else if self.busy.is_none() {
-            self.busy = Some(Busy::begin());
-        }
+        self.update_busy_mark();
         if !self.model.wants_frames() || self.model.is_suspended() {
-            (self.frame, self.doze, self.last_frame) = (None, None, None);
+            self.frame = None;
+            self.doze = None;
+            self.last_frame = None;
             return;
         }
         if self.frame.is_some() {
             return;
         }
+
         let link = ctx.link().clone();
-        let wake = move |at| link.send_message(Msg::Frame(at));
-        // A hidden page gets no frames, so there its clock stands still.
-        match (self.model.doze_ms(), self.last_frame) {
-            (Some(_), Some(_)) if self.doze.is_some() => {}
-            (Some(ms), Some(last)) if !effects::is_hidden() => {
-                let left = (last + ms - effects::now_ms()).max(0.0) as u32;
-                self.doze = Some(Timeout::new(left, move || wake(effects::now_ms())));
+        let send_frame = move |timestamp| link.send_message(Msg::Frame(timestamp));
+        if let (Some(delay_ms), Some(last_frame)) = (self.model.doze_ms(), self.last_frame) {
+            if self.doze.is_some() {
+                return;
             }
-            (_, _) => {
-                // The time of the doze must not count for a movement that has just begun.
-                if self.doze.take().is_some() {
-                    self.last_frame = Some(effects::now_ms());
-                }
-                self.frame = Some(effects::next_frame(wake));
+            // A hidden page gets no timer and no animation frames, so its clock stands still.
+            if !effects::is_hidden() {
+                let remaining_ms = (last_frame + delay_ms - effects::now_ms()).max(0.0) as u32;
+                self.doze = Some(Timeout::new(remaining_ms, move || send_frame(effects::now_ms())));
+                return;
             }
+        }
+
+        // The time asleep must not count for a movement that has just begun.
+        if self.doze.take().is_some() {
+            self.last_frame = Some(effects::now_ms());
+        }
+        self.frame = Some(effects::next_frame(send_frame));
+    }
+
+    /// Marks the page as busy while the next frames have something to finish.
+    fn update_busy_mark(&mut self) {
+        if self.model.is_at_rest() || self.model.is_suspended() {
+            self.busy = None;
+        } else if self.busy.is_none() {
+            self.busy = Some(Busy::begin());
         }
     }
 
-    fn perform(&mut self, ctx: &Context<Self>, update: Update) -> bool {
+    /// Hands the console's pending `--jq` filters to jq. Each result comes back as a message.
+    fn start_jq_filters(&mut self) {
         for (json, filter) in self.model.console.take_unfiltered() {
             let send = self.send.clone();
             effects::filter_json(json, filter, move |json, filter, text| {
                 send.emit(Msg::Console(ConsoleMsg::Filtered { json, filter, text }));
             });
         }
+    }
+
+    /// Starts the worker for a task on a run file. Its reports come back as messages.
+    fn start_worker(&self, task: Task, run_file: &str) {
+        let start_ms = effects::now_ms();
+        let on_reports = self.send.reform(move |batch| match task {
+            Task::Releases => {
+                StripMsg::Reports(batch, (effects::now_ms() - start_ms) as u64).into()
+            }
+            Task::Search => HuntMsg::Reports(batch).into(),
+        });
+        effects::exploring::start(task, run_file, move |batch| on_reports.emit(batch));
+    }
+
+    /// Carries out the effects of an update in the browser, in order. Returns whether the page has
+    /// to be redrawn.
+    fn perform(&mut self, ctx: &Context<Self>, update: Update) -> bool {
+        self.start_jq_filters();
         let mut redraw = update.redraw;
         for effect in update.effects {
             match effect {
                 Effect::Keep(text) => self.keep(&text),
-                Effect::Discard(run) => self.storage.iter_mut().for_each(|it| it.discard(&run)),
+                Effect::Discard(run) => {
+                    if let Some(run_storage) = &mut self.storage {
+                        run_storage.discard(&run);
+                    }
+                }
                 Effect::AddressApplied => self.mark_address_applied(),
                 Effect::Then(msg) => ctx.link().send_message(msg),
                 Effect::Focus(id) => self.focus = Some(id),
@@ -311,24 +384,19 @@ impl App {
                 Effect::Preview(address) => editor::preview(&address),
                 Effect::SelectLine(line) => self.line = Some(line),
                 Effect::PackLesson { run, title } => {
-                    let packed = self.send.reform(|html| EditorMsg::Packed(html).into());
-                    editor::pack(&run, &title, move |html| packed.emit(html));
+                    let on_packed = self.send.reform(|html| EditorMsg::Packed(html).into());
+                    editor::pack(&run, &title, move |html| on_packed.emit(html));
                 }
-                Effect::Explore(task, run) => {
-                    let begun = effects::now_ms();
-                    let reported = self.send.reform(move |batch| match task {
-                        Task::Releases => {
-                            StripMsg::Reports(batch, (effects::now_ms() - begun) as u64).into()
-                        }
-                        Task::Search => HuntMsg::Reports(batch).into(),
-                    });
-                    effects::exploring::start(task, &run, move |batch| reported.emit(batch));
-                }
+                Effect::Explore(task, run_file) => self.start_worker(task, &run_file),
                 Effect::StopExploring(task) => effects::exploring::stop(task),
                 Effect::FetchLibrary => {
                     let send = self.send.reform(Msg::Library);
-                    effects::library::fetch(move |is_there| {
-                        send.emit(if is_there { LibraryMsg::Arrived } else { LibraryMsg::Failed });
+                    effects::library::fetch(move |has_arrived| {
+                        send.emit(if has_arrived {
+                            LibraryMsg::Arrived
+                        } else {
+                            LibraryMsg::Failed
+                        });
                     });
                 }
                 Effect::FocusPicture => effects::defer(0, screen::focus_picture),
@@ -338,15 +406,15 @@ impl App {
                 Effect::SetBarHeight(height) => screen::set_bar_height(height),
                 Effect::OpenTab(address) => screen::open_tab(&address),
                 Effect::Remember(..) if self.storage.is_none() => {}
-                Effect::Remember(what, value) => storage::remember(what.name(), &value),
+                Effect::Remember(stored, value) => storage::remember(stored.name(), &value),
                 Effect::SetLang(lang) => effects::set_lang(lang),
                 Effect::SetTheme(theme) => effects::set_theme(theme),
                 Effect::SetContrast(more) => effects::set_contrast(more),
                 Effect::SetMotion(less) => effects::set_motion(less),
                 Effect::Copy(text) => {
                     let send = self.send.clone();
-                    let shown = move |copied| send.emit(Msg::Share(ShareMsg::Copied(copied)));
-                    share::copy(&text, shown);
+                    let on_copied = move |copied| send.emit(Msg::Share(ShareMsg::Copied(copied)));
+                    share::copy(&text, on_copied);
                 }
                 Effect::SetAddress(address) => {
                     share::set_address(&address);
@@ -377,24 +445,29 @@ fn listen_to_return(ctx: &Context<App>) -> Option<EventListener> {
     screen::on_return(move || link.send_message(ClassroomMsg::Refresh))
 }
 
+/// Another tab may change the lessons or the progress that this page shows.
 fn listen_to_storage(ctx: &Context<App>) -> Option<EventListener> {
     let link = ctx.link().clone();
     storage::on_change(move || link.send_message(ClassroomMsg::Refresh))
 }
 
+/// Sends the messages of keyboard shortcuts. The listener returns whether it has handled a key.
 fn listen_to_keys(ctx: &Context<App>, shortcuts: Shortcuts) -> Option<EventListener> {
     let link = ctx.link().clone();
     effects::on_key(move |stroke| {
         let Some((mode, is_enabled)) = shortcuts.get() else { return false };
-        key_msg(&stroke, mode, is_enabled).map(|msg| link.send_message(msg)).is_some()
+        let Some(msg) = key_msg(&stroke, mode, is_enabled) else { return false };
+        link.send_message(msg);
+        true
     })
 }
 
+/// Opens the context menu or the palette at the gesture or key for it.
 fn listen_to_gestures(ctx: &Context<App>) -> Option<Gestures> {
     let link = ctx.link().clone();
     effects::on_gesture(move |gesture| {
         link.send_message::<Msg>(match gesture {
-            Gesture::On(thing, at) => MenuMsg::Open(Some(thing), Some(at)).into(),
+            Gesture::On(entity, point) => MenuMsg::Open(Some(entity), Some(point)).into(),
             Gesture::MenuKey => MenuMsg::OpenHeld.into(),
             Gesture::Palette => PaletteMsg::Toggle.into(),
         });

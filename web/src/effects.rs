@@ -1,4 +1,8 @@
-//! Every call to the browser. Nothing here decides anything.
+//! The page's calls to the browser. The model decides what happens, and these functions do it.
+//!
+//! This file has the small, general calls: document attributes, timers, keys, focus and scrolling.
+//! Each submodule wraps one subject, such as `storage` or `animation`. Start at `App::perform`,
+//! which maps each `Effect` to its call. The *sheet* is the modal dialog over the page.
 
 use gloo::events::EventListener;
 use gloo::render::{AnimationFrame, request_animation_frame};
@@ -29,7 +33,6 @@ pub(crate) use overlays::{
 use crate::model::Theme;
 use crate::model::keys::Keystroke;
 
-/// The element of an id.
 pub(crate) fn element(id: &str) -> Option<Element> {
     gloo_document()?.get_element_by_id(id)
 }
@@ -40,7 +43,7 @@ fn gloo_document() -> Option<web_sys::Document> {
 
 #[wasm_bindgen]
 extern "C" {
-    /// A promise of what jq makes of a text in JSON; `jq-runner.js` has it.
+    /// Returns a promise of jq's output for `json` and `filter`. Defined by `jq-runner.js`.
     #[wasm_bindgen(js_name = filterJson)]
     fn promise_filtered(json: &str, filter: &str) -> js_sys::Object;
 }
@@ -51,8 +54,8 @@ pub(crate) fn pasted(event: &Event) -> Option<String> {
     event.clipboard_data()?.get_data("text").ok()
 }
 
-/// Has jq filter a text in JSON, then calls back with both and the result, or without one if jq
-/// cannot be fetched.
+/// Runs a jq filter on `json`, then calls back with `json`, `filter` and the output. The output is
+/// `None` if jq cannot be downloaded.
 pub(crate) fn filter_json(
     json: String,
     filter: String,
@@ -62,7 +65,7 @@ pub(crate) fn filter_json(
     when_settled(&promise, move |text| callback(json, filter, text.as_string()));
 }
 
-/// Calls back with what a promise comes to, be it a value or an error.
+/// Calls back with a promise's value if it resolves, or with its error if it is rejected.
 fn when_settled(promise: &js_sys::Object, callback: impl FnOnce(JsValue) + 'static) {
     let then = js_sys::Reflect::get(promise, &JsValue::from_str("then"));
     if let Some(then) = then.ok().and_then(|then| then.dyn_into::<js_sys::Function>().ok()) {
@@ -89,35 +92,35 @@ pub(crate) fn set_theme(theme: Theme) {
     set_on_document("data-theme", theme.name());
 }
 
-/// Sets whether the document has more contrast: as a setting, or because the system asks for it.
+/// Turns high contrast on if the page's setting (`more`) or the system asks for it.
 pub(crate) fn set_contrast(more: bool) {
     let more = more || system_asks("(prefers-contrast: more)");
     set_on_document("data-contrast", if more { "more" } else { "auto" });
 }
 
-/// Sets whether things keep still: as a setting, or because the system asks for it.
+/// Reduces motion if the page's setting (`less`) or the system asks for it.
 pub(crate) fn set_motion(less: bool) {
     let less = less || system_asks("(prefers-reduced-motion: reduce)");
     set_on_document("data-motion", if less { "less" } else { "auto" });
 }
 
 fn system_asks(query: &str) -> bool {
-    let answer = web_sys::window().and_then(|window| window.match_media(query).ok()).flatten();
-    answer.is_some_and(|answer| answer.matches())
+    let media = web_sys::window().and_then(|window| window.match_media(query).ok()).flatten();
+    media.is_some_and(|media| media.matches())
 }
 
 fn set_on_document(attribute: &str, value: &str) {
-    if let Some(document) = gloo_document().and_then(|document| document.document_element()) {
-        let _ = document.set_attribute(attribute, value);
+    if let Some(root) = gloo_document().and_then(|document| document.document_element()) {
+        let _ = root.set_attribute(attribute, value);
     }
 }
 
-/// Milliseconds since the page began.
+/// Milliseconds since the page was opened.
 pub(crate) fn now_ms() -> f64 {
     web_sys::window().and_then(|window| window.performance()).map_or(0.0, |clock| clock.now())
 }
 
-/// Calls back at the next frame with the time; dropped, it does not.
+/// Calls back with the time at the next animation frame. Dropping the handle cancels the call.
 pub(crate) fn next_frame(callback: impl FnOnce(f64) + 'static) -> AnimationFrame {
     request_animation_frame(callback)
 }
@@ -127,7 +130,7 @@ pub(crate) fn is_hidden() -> bool {
     gloo_document().is_some_and(|document| document.hidden())
 }
 
-/// Calls back after so many milliseconds. The page is not at rest until then.
+/// Calls back after `ms` milliseconds. The page counts as busy until then (see `rest`).
 pub(crate) fn defer(ms: u32, callback: impl FnOnce() + 'static) {
     let busy = rest::Busy::begin();
     let timeout = Timeout::new(ms, move || {
@@ -137,9 +140,8 @@ pub(crate) fn defer(ms: u32, callback: impl FnOnce() + 'static) {
     timeout.forget();
 }
 
-/// Calls back for each key that is pressed where it has no meaning of its own: not in a field, not
-/// over an open sheet, not taken by what has the focus. A key that the callback takes does nothing
-/// else.
+/// Listens for the page's keyboard shortcuts. Keys that a field, a dialog or the focused element
+/// uses are not reported. If `callback` returns true, the browser's default action is prevented.
 pub(crate) fn on_key(
     mut callback: impl FnMut(Keystroke) -> bool + 'static,
 ) -> Option<EventListener> {
@@ -148,17 +150,17 @@ pub(crate) fn on_key(
     let listener = EventListener::new_with_options(&document, "keydown", options, move |event| {
         let Some(event) = event.dyn_ref::<web_sys::KeyboardEvent>() else { return };
         let with_control = event.ctrl_key() || event.meta_key();
-        let (key, with_shift) = (event.key(), event.shift_key());
-        if key == "Escape" && fold_up() {
+        let key = event.key();
+        let with_shift = event.shift_key();
+
+        // Escape first closes open panels. The browser closes a popover, wherever the focus is.
+        if key == "Escape" && (fold_up() || document_has(":popover-open")) {
             return;
         }
-        // The browser closes a popover by Escape, wherever the focus is.
-        let has_popover = || document_has(":popover-open");
-        let is_taken = key == "Escape" && has_popover();
-        if is_taken || event.alt_key() || event.default_prevented() || has_own_meaning(event, &key)
-        {
+        if event.alt_key() || event.default_prevented() || has_own_meaning(event, &key) {
             return;
         }
+
         let is_full_screen = screen::is_full_screen();
         if callback(Keystroke { key, with_control, with_shift, is_full_screen }) {
             event.prevent_default();
@@ -168,27 +170,27 @@ pub(crate) fn on_key(
 }
 
 fn document_has(selector: &str) -> bool {
-    gloo_document()
-        .is_some_and(|document| document.query_selector(selector).is_ok_and(|it| it.is_some()))
+    let Some(document) = gloo_document() else { return false };
+    matches!(document.query_selector(selector), Ok(Some(_)))
 }
 
-/// Closes what was unfolded over the page or beside it. Its summary gets the focus that was in it.
-/// Returns whether anything was open.
+/// Closes the `<details>` panels that are open over or beside the page, and returns whether there
+/// were any. If the focus was inside a panel, it moves to that panel's summary.
 fn fold_up() -> bool {
-    let open = "details:is(.knobs, .layers, .ran, .turn .to-try)[open]";
-    let first = || gloo_document()?.query_selector(open).ok()?;
-    let was_open = first().is_some();
-    while let Some(details) = first() {
+    let selector = "details:is(.knobs, .layers, .ran, .turn .to-try)[open]";
+    let first_open = || gloo_document()?.query_selector(selector).ok()?;
+    let was_open = first_open().is_some();
+    while let Some(details) = first_open() {
         let had_focus = details.matches(":focus-within").unwrap_or(false);
         let _ = details.remove_attribute("open");
-        if let Some(summary) = details.first_element_child().filter(|_| had_focus) {
+        if had_focus && let Some(summary) = details.first_element_child() {
             let _ = summary.unchecked_ref::<HtmlElement>().focus();
         }
     }
     was_open
 }
 
-/// Whether the key does something to the element that has the focus.
+/// Whether the focused element uses this key itself, so that it must not act as a shortcut.
 fn has_own_meaning(event: &Event, key: &str) -> bool {
     let Some(target) = event.target().and_then(|target| target.dyn_into::<Element>().ok()) else {
         return false;
@@ -196,6 +198,7 @@ fn has_own_meaning(event: &Event, key: &str) -> bool {
     if target.closest("dialog, [popover]").ok().flatten().is_some() {
         return true;
     }
+
     match target.tag_name().as_str() {
         "INPUT" if target.get_attribute("type").as_deref() == Some("range") => {
             key.starts_with("Arrow") || key.starts_with("Page") || matches!(key, "Home" | "End")
@@ -210,15 +213,15 @@ fn has_own_meaning(event: &Event, key: &str) -> bool {
     }
 }
 
-/// Whether an element takes the focus in order to be scrolled.
+/// Whether an element overflows and is focusable, so that the keyboard scrolls it.
 fn is_scrolled(element: &Element) -> bool {
-    let is_larger = element.client_height() < element.scroll_height()
+    let overflows = element.client_height() < element.scroll_height()
         || element.client_width() < element.scroll_width();
-    is_larger && element.get_attribute("tabindex").as_deref() == Some("0")
+    overflows && element.get_attribute("tabindex").as_deref() == Some("0")
 }
 
-/// Shows the sheet over the page, if there is one that is not shown yet. What has the focus gets
-/// it back when the sheet is closed.
+/// Shows the sheet as a modal dialog, if it is rendered and not open yet. The focused element gets
+/// the focus back when the sheet closes.
 pub(crate) fn show_sheet() {
     if let Some(dialog) = sheet().filter(|dialog| !dialog.open()) {
         let _ = dialog.show_modal();
@@ -236,14 +239,14 @@ fn sheet() -> Option<HtmlDialogElement> {
     element("keys-sheet")?.dyn_into().ok()
 }
 
-/// Where a pointer is within the element of an id, in pixels from its upper left corner.
+/// The pointer's position in pixels from the upper left corner of the element `id`.
 pub(crate) fn point_in(event: &MouseEvent, id: &str) -> Option<(f64, f64)> {
     let area = element(id)?.get_bounding_client_rect();
     let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
     Some((x - area.left(), y - area.top()))
 }
 
-/// What an input field or a choice holds, from the event that it changed.
+/// The value of the `<input>` or `<select>` that fired `event`. Empty for any other target.
 pub(crate) fn value_of(event: &Event) -> String {
     let Some(target) = event.target() else {
         return String::new();
@@ -256,7 +259,7 @@ pub(crate) fn value_of(event: &Event) -> String {
     }
 }
 
-/// Whether what can be folded is unfolded, from the event that it was either.
+/// Whether the `<details>` element that fired this toggle event is now open.
 pub(crate) fn is_unfolded(event: &Event) -> bool {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     target.is_some_and(|target| target.has_attribute("open"))
@@ -265,11 +268,13 @@ pub(crate) fn is_unfolded(event: &Event) -> bool {
 /// Takes the focus from the field in which a key was pressed.
 pub(crate) fn blur(event: &web_sys::KeyboardEvent) {
     let field = event.target().and_then(|target| target.dyn_into::<HtmlElement>().ok());
-    let _ = field.map(|field| field.blur());
+    if let Some(field) = field {
+        let _ = field.blur();
+    }
 }
 
-/// Gives the focus to an element, or to the open inspector where that is gone or hidden: it is
-/// never lost.
+/// Focuses the element `id`. If it is gone or hidden, falls back to the open inspector and then to
+/// the screen, so that the focus is never lost.
 pub(crate) fn focus(id: &str) {
     for id in [id, "sheet", "screen"] {
         let Some(element) = element(id) else { continue };
@@ -283,12 +288,12 @@ pub(crate) fn focus(id: &str) {
     }
 }
 
-/// Scrolls an element so that one inside it is at its top, and moves nothing else.
+/// Scrolls the element `id` until `child` is at its top. The rest of the page does not move.
 pub(crate) fn scroll_to_child(id: &str, child: &str) {
     if let (Some(element), Some(child)) = (element(id), element(child)) {
-        let below =
+        let offset =
             child.get_bounding_client_rect().top() - element.get_bounding_client_rect().top();
-        element.scroll_by_with_x_and_y(0.0, below);
+        element.scroll_by_with_x_and_y(0.0, offset);
     }
 }
 

@@ -1,7 +1,8 @@
 //! The live page: playground, lab and embedded cluster, drawn with Yew.
 //!
-//! `model` is the page's whole logic and knows no browser; `effects` holds every call to the
-//! browser; `components` turn view data into elements, one file each.
+//! `model` holds the page's logic and never calls the browser. `effects` holds the browser calls,
+//! and `components` turn the model's data into elements. `opening` starts the page, and `app`
+//! connects the three. Start reading at `model`.
 
 mod app;
 mod components;
@@ -19,13 +20,13 @@ pub fn start(tag: &str) {
     opening::begin(Lang::from_tag(tag));
 }
 
-/// Takes the content of `library.txt`: the Chinese texts, and the scenarios beyond the tour.
+/// Receives the downloaded `library.txt`: the Chinese texts, and the scenarios beyond the tour.
 #[wasm_bindgen(js_name = provideLibrary)]
 pub fn provide_library(packed: String) {
     effects::library::provide(packed);
 }
 
-/// Does a task of `explore-worker.js` on a run file, and posts its reports to the page.
+/// Runs a task of `explore-worker.js` on a run file, and posts its reports to the page.
 #[wasm_bindgen]
 pub fn explore(task: &str, run: &str) {
     effects::exploring::work(task, run);

@@ -1,6 +1,14 @@
-//! The page's logic: what a gesture changes, and what the browser shall do for it. No browser is
-//! called here, so all of it is tested natively.
+//! The page's logic: what a message changes, and what the browser has to do for it. Nothing here
+//! calls the browser, so all of it is tested natively.
+//!
+//! [`Model`] holds the parts of the page. [`Model::update`] takes a [`Msg`], and returns an
+//! [`Update`] with [`Effect`]s for the app to carry out. Start with `update`, then read `activity`
+//! (what is allowed), `update/inputs` (the path of a command) and `refresh` (derived state).
+//!
+//! A *run* is a scenario with the visitor's inputs, simulated in one to four clusters that differ
+//! in their release. A *frame* holds the views of all these clusters at one moment.
 
+mod activity;
 pub(crate) mod advice;
 pub(crate) mod build;
 pub(crate) mod classroom;
@@ -25,6 +33,7 @@ mod palette_match;
 mod playback;
 pub(crate) mod keys;
 pub(crate) mod pictures;
+mod refresh;
 pub(crate) mod screen;
 pub(crate) mod runs;
 mod saving;
@@ -48,8 +57,7 @@ use sim::{Millis, RegionId, Release};
 use view::EntityRef;
 use view::Lang;
 use view::guide::Allowed;
-use view::inspect::Tab;
-use view::state::cluster_view::{ClusterView, differing_rows};
+use view::state::cluster_view::ClusterView;
 use view::state::timeline::Frame;
 use view::words::knob::Knob;
 
@@ -67,6 +75,7 @@ use inspect::{Side, SideMsg};
 pub(crate) use overlays::{OverlayMsg, Overlays};
 use pictures::Pictures;
 use playback::Playback;
+use refresh::Stale;
 pub(crate) use runs::Runs;
 use saving::Saving;
 pub(crate) use saving::SavingMsg;
@@ -74,48 +83,53 @@ use screen::Screen;
 pub(crate) use screen::{Mode, ScreenMsg};
 #[cfg(test)]
 use session::OnReady;
-use session::{Session, WorldKnobs};
+use session::Session;
 pub(crate) use settings::Remembered;
 pub(crate) use settings::Settings;
 pub(crate) use share::{AddressMsg, Share, ShareMsg};
 pub(crate) use sheet::Sheet;
 use side_texts::SideTexts;
 use tour::{Tour, TourMsg};
+use update::Submission;
 use viewing::{ViewMsg, Viewing};
 pub(crate) use worlds::WorldMsg;
 
-/// The most that is simulated ahead to find the next event, in milliseconds.
-const NEXT_EVENT_LIMIT_MS: u64 = 3_600_000;
-
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Msg {
-    /// A frame is due; so many milliseconds after the last one.
+    /// An animation frame begins, this many milliseconds after the last.
     Frame(f64),
     TogglePlay,
+    /// Use the speed at this index of [`clock::SPEEDS`].
     SetSpeed(usize),
+    /// Speed quiet stretches up, or stop doing so.
     ToggleSkip,
     Seek(Seek),
-    /// Do a step of the incident: this one, or the next.
+    /// Play the scenario's step at this index, or else the next one.
     Step(Option<usize>),
     PlayAll,
     Restart,
     Exercise(ExerciseMsg),
+    /// Open the library's scenario with this ID.
     Open(String),
+    /// Give the cluster at this index another release.
     SetRelease(usize, Release),
+    /// In the cluster at this index, set a behavior to its value at that index.
     SetKnob(usize, Knob, usize),
     World(WorldMsg),
     Branch(BranchMsg),
     Bookmark(BookmarkMsg),
+    /// Choose the unit by which the step buttons move.
     Unit(Unit),
+    /// Open this sheet, or close the open one.
     Sheet(Option<Sheet>),
     Build(BuildMsg),
     Console(ConsoleMsg),
     Overlays(OverlayMsg),
-    /// An action that has been kept outside, and may be done.
+    /// Perform an input that has been saved in browser storage.
     CarryOut(RunInput),
-    /// Hold a thing, or let go.
+    /// Select an entity, or deselect.
     Select(Option<EntityRef>),
-    /// Point at a thing, or no longer.
+    /// The mouse is over this entity, or over none.
     Hover(Option<EntityRef>),
     Graph(GraphMsg),
     Prefer(Preference),
@@ -162,17 +176,21 @@ into_msg! {
     OverlayMsg => Msg::Overlays,
 }
 
+/// A destination on the timeline.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Seek {
+    /// A position of the timeline's slider.
     Place(u64),
     Moment(Millis),
     /// The newest moment.
     Now,
+    /// One unit away from the shown moment.
     Go(Unit, Way),
-    /// Where the worlds part.
+    /// The moment at which the clusters begin to differ.
     Divergence,
 }
 
+/// The size of a step on the timeline.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Unit {
     /// To where something notable happened.
@@ -183,7 +201,7 @@ pub(crate) enum Unit {
     Command,
     /// To where something failed.
     Failure,
-    /// To where the worlds part.
+    /// To where the clusters begin to differ.
     Divergence,
     Bookmark,
 }
@@ -197,7 +215,7 @@ impl Unit {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Way {
     Back,
-    /// Towards the present, and on.
+    /// Towards the newest moment, and beyond it.
     Forth,
 }
 
@@ -205,19 +223,19 @@ pub(crate) enum Way {
 pub(crate) enum Preference {
     Lang(Lang),
     Theme(Theme),
-    /// With more contrast, whatever the system says.
+    /// Whether to use more contrast, whatever the system's setting is.
     Contrast(bool),
-    /// With less motion, whatever the system says.
+    /// Whether to use less motion, whatever the system's setting is.
     Motion(bool),
     Log(LogFilter),
     View(ViewForm),
-    /// With keys of one character, or without.
+    /// Whether single-character keyboard shortcuts are enabled.
     Shortcuts(bool),
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Theme {
-    /// As the system has it.
+    /// The system's theme.
     #[default]
     Auto,
     Light,
@@ -232,35 +250,38 @@ pub(crate) enum LogFilter {
     All,
 }
 
+/// How the lab shows the Regions.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum ViewForm {
     #[default]
     Picture,
-    /// As a strip of cells that stand for several regions each.
+    /// A heatmap whose cells stand for several Regions each.
     Heat,
     Table,
 }
 
+/// Something that the browser has to do. `App::perform` carries it out.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Effect {
-    /// Keep the run's causes, so that it survives a crash.
+    /// Save this journal of all runs in browser storage, so that they survive a crash.
     Keep(String),
+    /// Remove a run from browser storage.
     Discard(journal::Section),
     /// Note that a reload must not open the current address again.
     AddressApplied,
-    /// Send this back, after the effects before it.
+    /// Send this message to the model, after the effects before it.
     Then(Msg),
-    /// Send this back in a turn of its own, when all earlier messages have had their effects.
+    /// Send this message in a new turn of the event loop, after all earlier messages' effects.
     Later(Msg),
-    /// Send this back after so many milliseconds.
+    /// Send this message after so many milliseconds.
     After(u32, Msg),
     /// Store the changes to the learners' progress, and read those of other tabs.
     KeepProgress,
-    /// The same for own lessons and courses.
+    /// Store the changes to own lessons and courses, and read those of other tabs.
     KeepOwn,
-    /// Keep the trainer's answers for a reload.
+    /// Store the answers that the trainer has collected, for a reload.
     KeepAnswers,
-    /// Go on as the learner who was last selected in any tab.
+    /// Continue as the learner who was last selected in any tab.
     ReadLearner,
     /// Show this address in the frame of the editor's preview.
     Preview(String),
@@ -272,7 +293,7 @@ pub(crate) enum Effect {
         run: String,
         title: String,
     },
-    /// Give a run file to workers, in place of those that have this task now.
+    /// Start workers for a task on this run file, in place of those that have the task now.
     Explore(exploring::Task, String),
     StopExploring(exploring::Task),
     FetchLibrary,
@@ -281,10 +302,12 @@ pub(crate) enum Effect {
     ScrollToPicture,
     /// Scroll to the element of this ID, and give it the focus.
     ScrollTo(&'static str),
+    /// Post a line to the page that embeds this frame.
     TellParent(String),
     /// Keep this many pixels below the scene for the controls, as the story around the frame does.
     SetBarHeight(u32),
     OpenTab(String),
+    /// Save a value in browser storage for the next visit.
     Remember(Remembered, String),
     /// Give the focus to the element of this id, once it is drawn.
     Focus(String),
@@ -294,31 +317,33 @@ pub(crate) enum Effect {
     SetContrast(bool),
     /// Set whether things move less than the system asks for.
     SetMotion(bool),
-    /// Copy this, and say whether it could be.
+    /// Copy this text to the clipboard, and report whether that worked.
     Copy(String),
     SetAddress(String),
+    /// Offer a text as a download.
     Save {
         name: String,
-        /// What it is, as a media type.
+        /// The media type.
         kind: &'static str,
         text: String,
     },
-    /// Save a picture of lines as one of pixels.
+    /// Offer an SVG picture as a PNG download.
     SavePng {
         name: String,
         svg: String,
     },
     ShowDialog(&'static str),
-    /// Close it; what had the focus before gets it back.
+    /// Close the dialog, and restore the focus.
     CloseDialog(&'static str),
-    /// Close the sheet; what had the focus before gets it back.
+    /// Close the sheet, and restore the focus.
     CloseSheet,
 }
 
+/// The result of handling a message.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Update {
     pub(crate) redraw: bool,
-    /// What the browser shall do, in order.
+    /// What the browser has to do, in order.
     pub(crate) effects: Vec<Effect>,
 }
 
@@ -332,11 +357,11 @@ impl Update {
     }
 }
 
-/// Everything that the page shows follows from this.
+/// The whole state of the page. The components draw nothing else.
 pub(crate) struct Model {
-    /// The incidents that can be opened: their ids and titles.
+    /// The ID and title of each incident that can be opened.
     pub(crate) incidents: Rc<[(&'static str, Text)]>,
-    /// The messages that wait for the library; `None` once it is there.
+    /// The messages that wait for the library's download; `None` once it has arrived.
     pub(crate) awaiting_library: Option<Vec<Msg>>,
     pub(crate) runs: Runs,
     past: Past,
@@ -359,7 +384,7 @@ pub(crate) struct Model {
     pub(crate) strip: strip::Strip,
     /// The search for a difference, while its dialog is open.
     pub(crate) hunt: Option<hunt::Hunt>,
-    /// The number of searches that were begun.
+    /// The number of searches that were started.
     hunts: u32,
     pub(crate) pictures: Pictures,
     pub(crate) sheet: Option<Sheet>,
@@ -369,31 +394,31 @@ pub(crate) struct Model {
     pub(crate) notice: Option<Notice>,
     pub(crate) share: Share,
     pub(crate) saving: Saving,
-    /// What is shown: the views of the moment looked at.
+    /// The views of all clusters at the shown moment.
     pub(crate) frame: Rc<Frame>,
-    /// What the side of the page tells of it.
     pub(crate) side_texts: SideTexts,
     pub(crate) side: Side,
-    /// The rows in which some world differs from the first.
+    /// The Regions in which some cluster differs from the first.
     pub(crate) differing: Rc<SortedSet<RegionId>>,
+    stale: Stale,
 }
 
-/// Something to be said above everything else.
+/// A message in the banner above the picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Notice {
-    /// The last run broke off and was restored.
+    /// The page crashed, and the last run was restored without its last input.
     Restored,
-    /// The page was left, and goes on with the last run.
+    /// The page was reloaded or left, and continues the last run.
     Continued,
-    /// Another scenario was opened; one can go back to the run of this number.
+    /// Another scenario was opened. The visitor can go back to the run with this number.
     Suspended(u32),
     /// The tab's last run is a drill, which the lab opens only on request.
     DrillKept,
-    /// A world was removed; the run of this number still has it.
+    /// A cluster was removed. The run with this number still has it.
     Removed(u32),
-    /// The page broke off while it opened a run, which was not opened again.
+    /// The page crashed while it opened a run, which was not opened again.
     Skipped,
-    /// Play has stopped: only what repeats has happened for long.
+    /// The clock has stopped, because nothing new has happened for a long time.
     Quiet,
     /// The run cannot go on.
     Limit(RunLimit),
@@ -403,7 +428,18 @@ pub(crate) enum Notice {
     LibraryMissing,
 }
 
-/// Why there is a run to be restored.
+impl Notice {
+    /// Whether the visitor's next input closes the notice. A run that it offers to go back to stays
+    /// listed in the history sheet.
+    fn ends_with_next_input(self) -> bool {
+        matches!(
+            self,
+            Notice::Suspended(_) | Notice::DrillKept | Notice::Removed(_) | Notice::Quiet
+        )
+    }
+}
+
+/// How the page that stored the runs has ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Ended {
     /// The page was left, or loaded again.
@@ -415,11 +451,11 @@ pub(crate) enum Ended {
 }
 
 impl Model {
-    /// The page at its opening: an incident in these releases, ready to play.
+    /// A page that shows the beginning of a scenario in these releases.
     #[cfg(test)]
     pub(crate) fn new(scenario: scenario::Scenario, releases: &[Release]) -> Model {
         let mut saved = scenario::Saved::opening(scenario);
-        saved.record.worlds = releases.iter().map(|r| (Some(*r), r.knobs())).collect();
+        saved.record.worlds = releases.iter().copied().map(ClusterConfig::from_release).collect();
         Model::with(Session::open(Rc::new(saved.scenario), saved.record, OnReady::default()))
     }
 
@@ -461,108 +497,58 @@ impl Model {
             side_texts: SideTexts::default(),
             side: Side::default(),
             differing: Rc::default(),
+            stale: Stale::default(),
         };
         model.look();
+        model.refresh();
         model
     }
 
+    /// The moment that is shown.
     pub(crate) fn shown_at(&self) -> Millis {
         self.playback.cursor.unwrap_or(self.frame.at)
     }
 
+    /// Whether the run is paused at its very beginning.
     pub(crate) fn is_opening(&self) -> bool {
         self.run().now() == Millis::ZERO && !self.playback.clock.is_playing()
     }
 
-    /// Whether the scenario has steps that are taken in turn, not only some to try.
+    /// Whether the scenario has steps that are played in order, and not only optional ones.
     pub(crate) fn has_steps(&self) -> bool {
         self.run().scenario().has_steps()
     }
 
-    pub(crate) fn world(&self, world: usize) -> &ClusterView {
-        &self.frame.worlds[world]
+    /// The view of a cluster at the shown moment.
+    pub(crate) fn world(&self, cluster: usize) -> &ClusterView {
+        &self.frame.worlds[cluster]
     }
 
-    /// The region that the inspectors show: the held one, the pointed one, else one in which the
-    /// worlds differ, else the one that the scenario asks PD about, else the first of all.
+    /// The Region that the inspectors show. In order of preference, it is selected, hovered,
+    /// different between the clusters, queried by the scenario, or simply the first.
     pub(crate) fn focus(&self) -> Option<RegionId> {
         let region_of = |entity: Option<EntityRef>| entity.and_then(EntityRef::region);
         if let Some(region) = region_of(self.selected).or(region_of(self.hovered)) {
             return Some(region);
         }
-        let mut regions = self.world(0).matrix.rows.iter().map(|row| row.region);
-        let asked = self.region_in_question().filter(|asked| regions.clone().any(|r| r == *asked));
-        if asked.is_some_and(|region| self.differing.contains(&region)) {
-            return asked;
+
+        let regions = || self.world(0).matrix.rows.iter().map(|row| row.region);
+        let exists = |wanted: &RegionId| regions().any(|region| region == *wanted);
+        let differs = |region: &RegionId| self.differing.contains(region);
+        let queried = self.region_in_question().filter(exists);
+        if queried.as_ref().is_some_and(differs) {
+            return queried;
         }
-        let differing = regions.clone().find(|region| self.differing.contains(region));
-        differing.or(asked).or_else(|| regions.next())
+        regions().find(differs).or(queried).or_else(|| regions().next())
     }
 
-    /// The first region that a step of the scenario asks PD about.
+    /// The first Region that a step of the scenario queries in PD.
     fn region_in_question(&self) -> Option<RegionId> {
-        let lines = self.run().scenario().steps.iter().flat_map(|step| &step.lines);
-        lines.into_iter().find_map(|line| match &line.request {
+        let mut lines = self.run().scenario().steps.iter().flat_map(|step| &step.lines);
+        lines.find_map(|line| match &line.request {
             Request::Query(Query::Region(region)) => Some(*region),
             Request::Query(_) | Request::Command(_) | Request::Wait(_) => None,
         })
-    }
-
-    /// Shows the moment of the cursor, unless the run before is still on the screen.
-    fn look(&mut self) {
-        let frame = match self.playback.cursor {
-            None if self.runs.before.is_some() => return,
-            Some(moment) => {
-                self.leave_screen();
-                self.runs.shown.timeline().seek(moment)
-            }
-            None => self.runs.shown.timeline().newest(),
-        };
-        let frame = frame.expect("a run has recorded its beginning").clone();
-        let marks = Some(self.runs.shown.timeline().marks().len());
-        let has_same_marks = std::mem::replace(&mut self.side_texts.seen_marks, marks) == marks;
-        if frame == self.frame && has_same_marks {
-            self.inspect();
-            return;
-        }
-        if let [first, others @ ..] = frame.worlds.as_slice() {
-            let mut differing = SortedSet::new();
-            for other in others {
-                differing.append(&mut differing_rows(&first.matrix, &other.matrix));
-            }
-            if differing != *self.differing {
-                self.differing = Rc::new(differing);
-            }
-        }
-        self.frame = frame;
-        self.viewing.split.search(self.runs.on_screen().timeline());
-        self.graph.look(&self.frame.worlds, &self.differing);
-        self.tell();
-    }
-
-    /// Tells again what changed with the moment or the language.
-    fn tell(&mut self) {
-        self.inspect();
-        self.refresh_guide();
-    }
-
-    /// Works out the texts of the panels that are about to be drawn. While a hand moves over the
-    /// time line, the panels stay as they are.
-    fn fill_panels(&mut self) {
-        if self.playback.is_scrubbing() {
-            return;
-        }
-        let (is_lab, has_console) = (self.mode == Mode::Lab, self.has_console());
-        let (session, frame, lang) = (self.runs.on_screen(), &*self.frame, self.lang);
-        if is_lab && self.side.shows_tools {
-            self.side_texts.update_marks(session, frame, lang);
-        }
-        if is_lab && self.side.tab == Tab::Story {
-            self.side_texts.update_events(session, frame, lang);
-        }
-        if is_lab && self.side.tab == Tab::Log || !is_lab && has_console {
-            self.side_texts.update_logs(session, frame, lang, self.settings.log_filter);
-        }
     }
 }
 

@@ -1,4 +1,5 @@
-//! Finds the compiled files of the site: inside the program, or in a site that is built already.
+//! Finds the *bundle*, the compiled files of the lab and the planner: either embedded in this
+//! program, or in a site that is already built.
 
 use std::path::{Path, PathBuf};
 
@@ -18,13 +19,17 @@ pub(crate) struct Source {
 }
 
 impl Source {
+    /// Reads the bundle from the site of `--site`, else from this program, else from `dist`.
     pub(crate) fn read(&self) -> Result<Bundle> {
         let folder = self.site.as_deref().unwrap_or(Path::new("dist"));
-        // The lab of a site without content hashes does not fit today's pages.
-        if !BUILT_IN.is_empty() && (self.site.is_none() || crate::folder::is_legacy(folder)) {
+        // A legacy site has no content hashes in its file names, so its lab does not work with the
+        // current pages.
+        let prefers_built_in = self.site.is_none() || crate::folder::is_legacy(folder);
+        if !BUILT_IN.is_empty() && prefers_built_in {
             let files = BUILT_IN.iter().map(|(name, bytes)| ((*name).to_owned(), bytes.to_vec()));
             return Ok(Bundle(files.collect()));
         }
+
         ensure!(
             folder.join(site::MANIFEST).is_file(),
             "there is no built site in {}: run `cargo xtask build`, or name one with --site",

@@ -1,24 +1,25 @@
-//! Judges the `check` lines of a scenario, each at the moment when the line before it is done, and
-//! tells what a scenario has not reckoned with.
+//! Evaluates the `check` lines of a scenario, each as soon as the line before it is done. Also
+//! explains failures that the scenario does not expect: a wait that times out, or a final outage.
 
 use std::collections::BTreeMap;
 
 use scenario::story::Health;
 use scenario::{Bound, Claim, Condition, Issued, LineCheck, Measure, Origin, Request, Run, Wait};
-use scenario::{FIRST_ELECTIONS, holds, measured, revision};
+use scenario::{FIRST_ELECTIONS, Step, holds, measured, revision};
 use serde::Serialize;
 use sim::Cluster;
 use tool_output::log;
 use view::guide::{self, Verdict};
 use view::{Lang, Projector};
 
-/// PD moves no leader between two stores whose leader counts differ by this or less: it takes
-/// `leaderTolerantSizeRatio`, which is 5, from the one, and adds it to the other.
+/// PD moves no leader between two stores whose leader counts differ by this or less: it subtracts
+/// `leaderTolerantSizeRatio`, which is 5, from the source store, and adds it to the target.
 const TOLERATED_LEADERS: u64 = 10;
 
 /// The checks that apply to a run's first cluster, by the number of the line that they follow.
 pub(crate) struct Checks(BTreeMap<usize, Vec<LineCheck>>);
 
+/// The result of one `check` line.
 #[derive(Clone, Debug, Serialize)]
 pub(crate) struct CheckResult {
     pub(crate) line: usize,
@@ -27,122 +28,147 @@ pub(crate) struct CheckResult {
     /// The number that the check compared, if it is about one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) found: Option<u64>,
-    /// Whether the check says that the command is refused, or that the wait is in vain.
+    /// Whether the check expects the command to be refused, or the wait to time out.
     #[serde(skip)]
     pub(crate) expects_failure: bool,
 }
 
 impl Checks {
+    /// Collects the scenario's checks, except those that are limited to other releases.
     pub(crate) fn of(run: &Run) -> Checks {
-        let (release, _) = run.record().worlds[0];
+        let release = run.record().worlds[0].release;
         let applies = |check: &&LineCheck| {
-            check.releases.is_empty() || release.is_some_and(|of| check.releases.contains(&of))
+            check.releases.is_empty()
+                || release.is_some_and(|release| check.releases.contains(&release))
         };
-        let lines = run.scenario().steps.iter().flat_map(|step| &step.lines);
-        let checks =
-            lines.map(|line| (line.number, line.checks.iter().filter(applies).cloned().collect()));
-        Checks(checks.collect())
+
+        let mut by_line = BTreeMap::new();
+        for line in run.scenario().steps.iter().flat_map(|step| &step.lines) {
+            by_line.insert(line.number, line.checks.iter().filter(applies).cloned().collect());
+        }
+        Checks(by_line)
     }
 
-    /// Judges the checks after a request that has just been answered.
+    /// Evaluates the checks that follow a request, which has just got this `answer`. A request that
+    /// was typed, and is not a line of a step, has no checks.
     pub(crate) fn judge(
         &self,
         issued: &Issued,
         answer: &str,
-        failed: bool,
+        has_failed: bool,
         cluster: &Cluster,
     ) -> Vec<CheckResult> {
         let Origin::Step { line, .. } = issued.origin else { return Vec::new() };
-        let verdict = |check: &LineCheck| {
-            let (is_so, found) = match &check.claim {
-                Claim::Condition(condition @ Condition::Within(measure, _)) => {
-                    (holds(condition, cluster), measured(measure, cluster))
-                }
-                Claim::Condition(condition) => (holds(condition, cluster), None),
-                Claim::Refused(text) => (failed && contains(answer, text), None),
-                Claim::Answer(text) => (contains(answer, text), None),
+        let Checks(by_line) = self;
+        let Some(checks) = by_line.get(&line) else { return Vec::new() };
+
+        let evaluate = |check: &LineCheck| {
+            let is_true = match &check.claim {
+                Claim::Condition(condition) => holds(condition, cluster),
+                Claim::Refused(text) => has_failed && contains(answer, text),
+                Claim::Answer(text) => contains(answer, text),
                 Claim::Log(file, text) => {
                     let knobs = cluster.knobs();
                     let lines = cluster.events().iter().flat_map(|event| log::lines(event, &knobs));
                     let mut lines = lines.filter(|line| line.file == *file);
-                    (lines.any(|line| contains(&line.without_time(), text)), None)
+                    lines.any(|line| contains(&line.without_time(), text))
                 }
+            };
+            let measured_value = match &check.claim {
+                Claim::Condition(Condition::Within(measure, _)) => measured(measure, cluster),
+                Claim::Condition(_) | Claim::Refused(_) | Claim::Answer(_) | Claim::Log(..) => None,
             };
             CheckResult {
                 line: check.number,
                 check: check.to_string(),
-                as_expected: is_so == check.holds,
-                found,
+                as_expected: is_true == check.holds,
+                found: measured_value,
                 expects_failure: expects_failure(check, &issued.request),
             }
         };
-        self.0.get(&line).into_iter().flatten().map(verdict).collect()
+        checks.iter().map(evaluate).collect()
     }
 }
 
-/// The reasons why a wait has not reached its condition, in sentences.
+/// Sentences that explain why a wait timed out before `condition` held.
 pub(crate) fn obstacles(condition: &Condition, cluster: &Cluster) -> Vec<String> {
     let mut sentences = Vec::new();
-    let leaders = |store| measured(&Measure::Leaders(store), cluster).unwrap_or(0);
-    if let Condition::Within(measure, _) = condition {
-        sentences.extend(measured(measure, cluster).map(|found| format!("Found {found}")));
+    if let Condition::Within(measure, _) = condition
+        && let Some(value) = measured(measure, cluster)
+    {
+        sentences.push(format!("Found {value}"));
     }
+
     let verdict = Verdict::of(&Projector::default().project(cluster));
     if verdict.health != guide::Health::Healthy {
         sentences.push(format!("State of the cluster: {}", verdict.finding(Lang::En)));
     }
+
+    // A running store gets no more leaders once all counts are within PD's tolerance of its own.
+    let leader_count = |store| measured(&Measure::Leaders(store), cluster).unwrap_or(0);
     if let Condition::Within(Measure::Leaders(store), Bound::AtLeast(_)) = condition
         && cluster.store(*store).is_some_and(|store| store.is_running())
-        && let Some(most) = cluster.stores().map(|store| leaders(store.id())).max()
-        && most <= leaders(*store) + TOLERATED_LEADERS
+        && let Some(max_leaders) = cluster.stores().map(|store| leader_count(store.id())).max()
+        && max_leaders <= leader_count(*store) + TOLERATED_LEADERS
     {
         sentences.push(format!(
             "PD balances leaders only between stores whose counts differ by more than \
-             {TOLERATED_LEADERS}, and no store has more than {most}"
+             {TOLERATED_LEADERS}, and no store has more than {max_leaders}"
         ));
     }
     sentences
 }
 
-/// A warning if a run has ended with tables that cannot be written, and its file does not say so.
+/// A warning if the run ends with tables that cannot be written, and its scenario does not say that
+/// this is intended.
 pub(crate) fn unexpected_outage(run: &Run) -> Option<String> {
-    let (scenario, cluster) = (run.scenario(), &run.worlds()[0].cluster);
-    // The library's failures are meant, and so is one that a reader is asked to repair.
-    if revision::of(scenario).is_some() || scenario.exercise.is_some() {
-        return None;
-    }
-    let steps = Vec::from_iter(scenario.steps.iter().filter(|step| !step.optional));
-    let mut outcomes = steps.last()?.looks.iter().filter_map(|look| look.outcome.as_ref());
-    if outcomes.any(|(health, _)| *health == Health::Broken) || run.now() < FIRST_ELECTIONS {
+    // An outage is intended in the library's scenarios, and in one that a reader has to repair.
+    let scenario = run.scenario();
+    let is_in_library = revision::of(scenario).is_some();
+    if is_in_library || scenario.exercise.is_some() {
         return None;
     }
 
-    // The last word on availability counts: an outage in the middle may have been meant to end.
+    let steps: Vec<&Step> = scenario.steps.iter().filter(|step| !step.optional).collect();
+    let mut final_outcomes = steps.last()?.looks.iter().filter_map(|spec| spec.outcome.as_ref());
+    let states_broken = final_outcomes.any(|(health, _)| *health == Health::Broken);
+    // No table can be written before the first leaders are elected.
+    if states_broken || run.now() < FIRST_ELECTIONS || claims_outage(run, &steps) {
+        return None;
+    }
+
+    let cluster = &run.worlds()[0].cluster;
+    let mut unwritable = Vec::from_iter(cluster.tidb().tables().map(|table| table.name.clone()));
+    unwritable.retain(|table| !holds(&Condition::Writable(table.clone()), cluster));
+    let first = unwritable.first()?;
+    Some(format!(
+        "warning: the scenario ends in an outage: {} cannot be written. If that is intended, end \
+         it with `check not writable {first}`",
+        unwritable.join(", ")
+    ))
+}
+
+/// Whether the last `check` or `expect` line about availability claims an outage. Only the last one
+/// counts, because an outage in the middle of the scenario may be meant to end.
+fn claims_outage(run: &Run, steps: &[&Step]) -> bool {
     let mut claims = Vec::new();
     for check in steps.iter().flat_map(|step| &step.lines).flat_map(|line| &line.checks) {
         if let Claim::Condition(condition) = &check.claim {
             claims.push((condition, check.holds));
         }
     }
-    let expected = run.expectation(0).into_iter().flat_map(|(expected, _)| &expected.checks);
-    claims.extend(expected.map(|check| (&check.condition, check.holds)));
-    let last = claims.into_iter().rfind(|(condition, _)| {
-        matches!(condition, Condition::Writable(_) | Condition::AllLed | Condition::PdHasLeader)
-    });
-    if last.is_some_and(|(_, is_available)| !is_available) {
-        return None;
+    if let Some((expectation, _)) = run.expectation(0) {
+        claims.extend(expectation.checks.iter().map(|check| (&check.condition, check.holds)));
     }
 
-    let mut tables = Vec::from_iter(cluster.tidb().tables().map(|table| table.name.clone()));
-    tables.retain(|table| !holds(&Condition::Writable(table.clone()), cluster));
-    let first = tables.first()?;
-    Some(format!(
-        "warning: the scenario ends in an outage: {} cannot be written. If that is intended, end \
-         it with `check not writable {first}`",
-        tables.join(", ")
-    ))
+    let last_claim = claims.into_iter().rfind(|(condition, _)| {
+        matches!(condition, Condition::Writable(_) | Condition::AllLed | Condition::PdHasLeader)
+    });
+    last_claim.is_some_and(|(_, is_available)| !is_available)
 }
 
+/// Whether `check` expects `request` to fail: it claims a refusal, or it denies the very condition
+/// that the request waits for.
 fn expects_failure(check: &LineCheck, request: &Request) -> bool {
     match (&check.claim, request) {
         (Claim::Refused(_), _) => check.holds,
@@ -153,7 +179,8 @@ fn expects_failure(check: &LineCheck, request: &Request) -> bool {
     }
 }
 
-/// Ignores the layout of tables and JSON: each run of white space counts as one space.
+/// Whether `text` contains `part`. Each run of white space in `text` counts as one space, so that
+/// the layout of tables and JSON does not matter.
 fn contains(text: &str, part: &str) -> bool {
     text.split_whitespace().collect::<Vec<_>>().join(" ").contains(part)
 }

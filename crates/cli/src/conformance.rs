@@ -1,10 +1,10 @@
-//! `regionscope conform`: a line for each case, the differences of those that fail, and a count.
+//! `regionscope conform`: runs test cases of PD's unsafe recovery against the simulation.
 
 use std::io::Write;
 
 use anyhow::{Context, Result, anyhow};
 use clap::Args;
-use sim_checks::conform::{CaseStatus, conform as re_enact};
+use sim_checks::conform::{CaseStatus, conform as run_cases};
 
 use crate::{Ending, terminal};
 
@@ -16,14 +16,16 @@ pub(crate) struct Options {
     files: Vec<String>,
 }
 
-/// Carries it out. Nothing is printed of a file that cannot be read whole.
+/// Prints a line for each case, the differences of those that fail, and the totals. All files are
+/// read first, so nothing is printed if one of them has an error.
 pub(crate) fn conform(options: &Options) -> Result<Ending> {
     let mut outcomes = Vec::new();
     for file in &options.files {
         let text = std::fs::read_to_string(file).with_context(|| format!("cannot read {file}"))?;
-        let cases = re_enact(&text);
+        let cases = run_cases(&text);
         outcomes.extend(cases.map_err(|error| anyhow!("{file}:{}: {error}", error.line()))?);
     }
+
     let mut out = terminal::stdout();
     let (mut passed, mut failed, mut skipped) = (0, 0, 0);
     for outcome in &outcomes {
@@ -40,12 +42,13 @@ pub(crate) fn conform(options: &Options) -> Result<Ending> {
                     writeln!(out, "      {text}")?;
                 }
             }
-            CaseStatus::Skipped(why) => {
+            CaseStatus::Skipped(reason) => {
                 skipped += 1;
-                writeln!(out, "skip  {} ({why})", outcome.name)?;
+                writeln!(out, "skip  {} ({reason})", outcome.name)?;
             }
         }
     }
+
     writeln!(out, "{passed} passed, {failed} failed, {skipped} skipped")?;
     out.flush()?;
     Ok(Ending::of(failed == 0))

@@ -1,5 +1,5 @@
-//! `regionscope console`: commands typed into a cluster. They are those of the page's console and
-//! of scenario files; a few more belong to the console itself.
+//! `regionscope console`: a prompt for typing commands into a simulated cluster. It accepts the
+//! commands of the page's console and of scenario files, and a few of its own.
 
 mod editor;
 mod save;
@@ -45,7 +45,7 @@ pub(crate) struct Options {
     seed: Option<u64>,
 }
 
-/// What the console knows besides the simulation's commands.
+/// The usage and description of the commands that only this console has.
 pub(crate) const OWN: [(&str, &str); 4] = [
     ("summary", "Show what was lost and what is missing, as `regionscope run` does at the end"),
     ("step [N]", "List the scenario's steps, or run one"),
@@ -53,9 +53,13 @@ pub(crate) const OWN: [(&str, &str); 4] = [
     ("exit", "Leave; so does Ctrl-D"),
 ];
 
-/// How long a typed command takes: the next one finds the cluster a little later, as a real one.
+/// The simulated time that passes after each typed command, as time would on a real cluster.
 const TYPED_MS: u64 = SECOND;
 
+/// The ANSI escape codes that move the cursor to the top left corner, and erase the screen.
+const CLEAR_SCREEN: &str = "\x1b[H\x1b[2J";
+
+/// Opens the console: interactively on a terminal, and otherwise with commands from standard input.
 pub(crate) fn console(options: &Options) -> Result<Ending> {
     let Options { scenario, tikv, at, seed } = options;
     let source = Source { scenario: scenario.clone(), seed: *seed };
@@ -63,18 +67,20 @@ pub(crate) fn console(options: &Options) -> Result<Ending> {
     if let Some(at) = at {
         saved = typed_until(saved, *at)?;
     }
+
     let run = Run::replay(saved.scenario, &saved.record)?;
     let mut console = Console::of(run);
     if io::stdin().is_terminal() { console.interact() } else { console.read(io::stdin().lock()) }
 }
 
-/// What the scenario does until a moment. If a step is under way then, it is as if its commands had
-/// been typed: what it would do next is left to the console.
+/// Plays a saved run until `at`, and returns it cut off there. If a step is in progress then, its
+/// remaining lines must not run in the console, so the commands so far are recorded as typed ones.
 fn typed_until(saved: Saved, at: Millis) -> Result<Saved> {
     let run = Playback::begin(saved.clone(), Some(at))?.finish(|_| {}).run;
     if run.is_idle() {
         return Ok(Saved { record: run.record().clone(), ..saved });
     }
+
     let commands =
         run.issued().iter().filter(|issued| matches!(issued.request, Request::Command(_)));
     let inputs = commands.map(|issued| Input {
@@ -82,7 +88,8 @@ fn typed_until(saved: Saved, at: Millis) -> Result<Saved> {
         action: RunInput::Issue { request: issued.request.clone(), target: Target::All },
     });
     let mut record = saved.record;
-    (record.inputs, record.until) = (inputs.collect(), at);
+    record.inputs = inputs.collect();
+    record.until = at;
     Ok(Saved { record, ..saved })
 }
 
@@ -96,7 +103,7 @@ struct Console {
     is_interrupted: Arc<AtomicBool>,
 }
 
-/// Whether the console goes on after a line.
+/// Whether the console continues after a line.
 #[derive(PartialEq, Eq)]
 enum Next {
     Line,
@@ -109,18 +116,18 @@ impl Console {
         Console { run, transcript, has_failed: false, is_interrupted: Arc::default() }
     }
 
-    /// Reads lines from a person.
+    /// Greets the user, and then executes the lines typed at the prompt until the user leaves.
     fn interact(&mut self) -> Result<Ending> {
         let mut out = terminal::stdout();
-        let world = &self.run.worlds()[0];
-        let release = world.release.map_or("", Release::name);
+        let release = self.run.worlds()[0].release.map_or("", Release::name);
         let title = self.run.scenario().title.get(Lang::En);
         writeln!(out, "{BOLD}{title}{BOLD:#}  TiKV {release}")?;
         let hint =
             "A command takes a second; `wait 10m` lets more time pass. `help` lists commands.";
         writeln!(out, "{DIM}{hint}{DIM:#}")?;
         drop(out);
-        // Only here: without a prompt to return to, Ctrl-C ends the program as usual.
+
+        // Catch Ctrl-C only in this mode: without a prompt to return to, it should end the program.
         signal_hook::flag::register(signal_hook::consts::SIGINT, Arc::clone(&self.is_interrupted))?;
         let mut editor = Editor::new();
         loop {
@@ -130,12 +137,14 @@ impl Console {
                 Typed::End => return Ok(Ending::AsExpected),
             };
             self.is_interrupted.store(false, Ordering::Relaxed);
+
             if scenario::is_commented_command(&lines) {
                 writeln!(terminal::stdout(), "{}", view::Lang::En.text("console-comment"))?;
             }
             for line in pasted(lines.lines()) {
-                // What was pasted is shown as it is understood.
-                if self.line(&line, line != lines.trim())? == Next::Exit {
+                // Print the line only if it differs from the input, as pasted lines do.
+                let should_echo = line != lines.trim();
+                if self.line(&line, should_echo)? == Next::Exit {
                     return Ok(Ending::AsExpected);
                 }
                 if self.is_interrupted.load(Ordering::Relaxed) {
@@ -146,12 +155,14 @@ impl Console {
         }
     }
 
-    /// Reads lines from a file or another program, and shows each with its answer.
-    fn read(&mut self, lines: impl BufRead) -> Result<Ending> {
-        let mut read = Ok(());
-        let lines = lines.lines().map_while(|line| line.map_err(|error| read = Err(error)).ok());
+    /// Executes the lines from a file or a pipe, and prints each with its answer.
+    fn read(&mut self, input: impl BufRead) -> Result<Ending> {
+        // Stop at the first read error, and report it after the lines before it have run.
+        let mut read_result = Ok(());
+        let lines =
+            input.lines().map_while(|line| line.map_err(|error| read_result = Err(error)).ok());
         for line in pasted(lines) {
-            // The input may be endless, so the console cannot go on to a verdict.
+            // The input may be endless, so stop without a verdict once nobody reads the output.
             if terminal::is_closed() {
                 return Ok(Ending::OutputClosed);
             }
@@ -159,40 +170,30 @@ impl Console {
                 break;
             }
         }
-        read.context("cannot read standard input")?;
+        read_result.context("cannot read standard input")?;
         Ok(Ending::of(!self.has_failed))
     }
 
-    /// Carries out a line. It is printed before its answer unless it stands there already.
-    fn line(&mut self, line: &str, is_shown: bool) -> Result<Next> {
+    /// Executes one of the console's own commands, or else a command for the simulation, and prints
+    /// the answer. With `should_echo`, the prompt and the line are printed first.
+    fn line(&mut self, line: &str, should_echo: bool) -> Result<Next> {
         let mut out = terminal::stdout();
         let prompt = prompt(self.run.now());
-        if is_shown {
+        if should_echo {
             writeln!(out, "{prompt}{BOLD}{line}{BOLD:#}")?;
             out.flush()?;
         }
+
         let words: Vec<&str> = line.split_whitespace().collect();
         match words.as_slice() {
             ["exit" | "quit" | "\\q"] => return Ok(Next::Exit),
-            ["clear"] if io::stdout().is_terminal() => write!(io::stdout(), "\x1b[H\x1b[2J")?,
+            ["clear"] if io::stdout().is_terminal() => write!(io::stdout(), "{CLEAR_SCREEN}")?,
             ["clear"] => {}
             ["summary"] => {
                 let World { cluster, release, .. } = &self.run.worlds()[0];
                 report::print(&WorldSummary::of(cluster, *release), &mut out)?;
             }
-            // With what helps, which the same query does not look for elsewhere: it takes seconds.
-            ["precheck", table] => {
-                let cluster = &self.run.worlds()[0].cluster;
-                match Precheck::of(cluster, table, Lang::En) {
-                    Ok(mut found) => {
-                        let mut progress = Progress::begin();
-                        found.advise(cluster, || progress.of_search());
-                        drop(progress);
-                        writeln!(out, "{}", found.text(Lang::En))?;
-                    }
-                    Err(answer) => self.refuse(&mut out, &answer)?,
-                }
-            }
+            ["precheck", table] => self.precheck_table(&mut out, table)?,
             ["step"] => self.list_steps(&mut out)?,
             ["step", number] => self.step(&mut out, number)?,
             ["save", file] => match save::save(&self.run, Path::new(file)) {
@@ -202,8 +203,8 @@ impl Console {
             _ => match parse(line) {
                 Ok(request) => self.issue(&mut out, request)?,
                 Err(error) => {
-                    let mark = " ".repeat(prompt.len() + error.column - 1);
-                    self.refuse(&mut out, &format!("{mark}^\n{error}"))?;
+                    let padding = " ".repeat(prompt.len() + error.column - 1);
+                    self.refuse(&mut out, &format!("{padding}^\n{error}"))?;
                     if let Some(hint) = full_width(line).or(error.problem.right().map(command)) {
                         writeln!(out, "{DIM}{}{DIM:#}", hint.text(true, Lang::En))?;
                     }
@@ -214,17 +215,35 @@ impl Console {
         Ok(Next::Line)
     }
 
+    /// Prints whether the table's TiFlash replicas can be changed safely. Unlike the same query in
+    /// a scenario, this also searches for advice, which takes seconds.
+    fn precheck_table(&mut self, out: &mut impl Write, table: &str) -> io::Result<()> {
+        let cluster = &self.run.worlds()[0].cluster;
+        let mut precheck = match Precheck::of(cluster, table, Lang::En) {
+            Ok(precheck) => precheck,
+            Err(refusal) => return self.refuse(out, &refusal),
+        };
+        let mut progress = Progress::begin();
+        precheck.advise(cluster, || progress.of_search());
+        drop(progress);
+        writeln!(out, "{}", precheck.text(Lang::En))
+    }
+
+    /// Sends a request to the simulation, and prints its answer. The answer to `help` is framed by
+    /// the scenario's own commands and those of this console.
     fn issue(&mut self, out: &mut impl Write, request: Request) -> Result<()> {
         let is_help = request == Request::Query(scenario::Query::Help);
         let is_wait = matches!(request, Request::Wait(_));
         if is_help {
             write!(out, "{}", help_first(&self.run.scenario().real_commands(), Lang::En))?;
         }
+
         self.run.issue(request, Target::All);
         self.finish();
         if !is_wait {
             self.run.advance(self.run.now().after(TYPED_MS));
         }
+
         for exchange in self.transcript.take() {
             exchange.print_answer(out)?;
             self.has_failed |= exchange.is_unexpected();
@@ -234,14 +253,15 @@ impl Console {
         }
         if is_help {
             writeln!(out, "Only in this console")?;
-            for (usage, what) in OWN {
-                writeln!(out, "  {usage}  # {what}")?;
+            for (usage, description) in OWN {
+                writeln!(out, "  {usage}  # {description}")?;
             }
         }
         Ok(())
     }
 
-    /// Lets time pass until every wait is over, as [`Run::finish_script`], and shows how far it is.
+    /// Advances time until all queued lines are done, like [`Run::finish_script`], but shows the
+    /// progress and stops at Ctrl-C.
     fn finish(&mut self) {
         let deadline = self.run.waiting().map(|waiting| waiting.deadline);
         let until = deadline.unwrap_or(self.run.now());
@@ -264,15 +284,17 @@ impl Console {
         writeln!(out, "`step 1` runs the first one.")
     }
 
+    /// Runs the scenario's step with this `number`, counted from 1, and prints its commands with
+    /// their answers.
     fn step(&mut self, out: &mut impl Write, number: &str) -> Result<()> {
-        let steps = self.run.scenario().steps.len();
-        let step = number.parse().ok().filter(|step| (1..=steps).contains(step));
-        let Some(step) = step else {
-            return Ok(
-                self.refuse(out, &format!("there are steps 1 to {steps}; `step` lists them"))?
-            );
+        let step_count = self.run.scenario().steps.len();
+        let number = number.parse().ok().filter(|number| (1..=step_count).contains(number));
+        let Some(number) = number else {
+            self.refuse(out, &format!("there are steps 1 to {step_count}; `step` lists them"))?;
+            return Ok(());
         };
-        self.run.start_step(step - 1);
+
+        self.run.start_step(number - 1);
         self.finish();
         let mut last_step = None;
         for exchange in self.transcript.take() {
@@ -284,11 +306,13 @@ impl Console {
 
     /// Says why no more time passes, if the run has reached a limit.
     fn report_limit(&mut self, out: &mut impl Write) -> io::Result<()> {
-        self.run.limit().map_or(Ok(()), |limit| self.refuse(out, &limit.text(Lang::En)))
+        let Some(limit) = self.run.limit() else { return Ok(()) };
+        self.refuse(out, &limit.text(Lang::En))
     }
 
-    fn refuse(&mut self, out: &mut impl Write, why: &str) -> io::Result<()> {
+    /// Prints an error, and remembers it for the exit code.
+    fn refuse(&mut self, out: &mut impl Write, message: &str) -> io::Result<()> {
         self.has_failed = true;
-        writeln!(out, "{BAD}{why}{BAD:#}")
+        writeln!(out, "{BAD}{message}{BAD:#}")
     }
 }

@@ -1,4 +1,5 @@
-//! `regionscope contrast`: a scenario in two releases, both outcomes and the first difference.
+//! `regionscope contrast`: runs a scenario in two clusters, A and B, with different releases. It
+//! prints both outcomes, and the *divergence*: the first event in which the clusters differ.
 
 use std::borrow::Cow;
 use std::io::{self, Write};
@@ -6,7 +7,7 @@ use std::io::{self, Write};
 use anstyle::Style;
 use anyhow::Result;
 use clap::Args;
-use scenario::{Divergence, Request, Run};
+use scenario::{ClusterConfig, Divergence, Request, Run};
 use serde::Serialize;
 use sim::{EventId, EventKind, Millis, Release};
 use view::Lang;
@@ -39,6 +40,7 @@ pub(crate) struct Options {
     json: bool,
 }
 
+/// The output of `--json`.
 #[derive(Serialize)]
 struct Report<'a> {
     scenario: &'a str,
@@ -50,49 +52,58 @@ struct Report<'a> {
     expected: &'a [Expected],
 }
 
-/// The first difference between the worlds.
+/// The divergence of the two clusters, in words.
 #[derive(Serialize)]
 struct Difference {
     at_ms: u64,
-    /// What happened in one world and not, or differently, in the other.
+    /// The event that happened in one cluster and not, or differently, in the other.
     event: String,
     /// What differs: `recovery`, `resolve`, `membership`, …
     topic: &'static str,
-    /// What each world did, where it did anything.
+    /// The event in each cluster; `None` if nothing happened there.
     a: Option<String>,
     b: Option<String>,
-    /// Why: the chain of causes of the event, from it to the command or failure it follows from.
+    /// The chain of causes of the event, back to the command or failure that it follows from.
     because: Vec<String>,
 }
 
+/// Runs the scenario in both releases, and prints the outcomes and their first difference.
 pub(crate) fn contrast(options: &Options) -> Result<Ending> {
+    // Each release comes from its option, else from the saved run, else from the scenario.
     let mut saved = options.source.load()?;
     saved.record.keep_clusters(2);
-    let [faulty, fixed] = saved.scenario.releases.compared().map(source::world);
-    let mut worlds = saved.record.worlds.into_iter();
-    let (a, b) = (worlds.next().unwrap_or(faulty), worlds.next().unwrap_or(fixed));
-    saved.record.worlds =
-        vec![options.a.map_or(a, source::world), options.b.map_or(b, source::world)];
+    let [faulty, fixed] = saved.scenario.releases.compared().map(ClusterConfig::from_release);
+    let mut recorded = saved.record.worlds.into_iter();
+    let default_a = recorded.next().unwrap_or(faulty);
+    let default_b = recorded.next().unwrap_or(fixed);
+    saved.record.worlds = vec![
+        options.a.map_or(default_a, ClusterConfig::from_release),
+        options.b.map_or(default_b, ClusterConfig::from_release),
+    ];
+
     let Played { run, cut_short } = Playback::begin(saved, options.until)?.finish(|_| {});
     let divergence = run.divergence().map(|divergence| difference(&run, divergence));
-    let worlds = run.worlds().iter().map(|world| WorldSummary::of(&world.cluster, world.release));
-    let worlds: Vec<WorldSummary> = worlds.collect();
+    let summaries: Vec<WorldSummary> = run
+        .worlds()
+        .iter()
+        .map(|simulated| WorldSummary::of(&simulated.cluster, simulated.release))
+        .collect();
     let expected = Expected::of(&run);
+
     let mut out = terminal::stdout();
     if options.json {
-        let (scenario, seed) = (run.scenario().id.as_str(), run.seed());
         let report = Report {
-            scenario,
-            seed,
+            scenario: &run.scenario().id,
+            seed: run.seed(),
             divergence,
-            clusters: &worlds,
-            worlds: &worlds,
+            clusters: &summaries,
+            worlds: &summaries,
             expected: &expected,
         };
         serde_json::to_writer_pretty(&mut out, &report)?;
         writeln!(out)?;
     } else {
-        print_sides(&mut out, &worlds)?;
+        print_sides(&mut out, &summaries)?;
         print_difference(&mut out, divergence.as_ref())?;
         Expected::print(&expected, &run, &mut out)?;
     }
@@ -100,105 +111,124 @@ pub(crate) fn contrast(options: &Options) -> Result<Ending> {
     Ok(cut_short.unwrap_or(Expected::ending(&expected)))
 }
 
+/// Describes the divergence for both clusters. The main event and its causes are those of cluster
+/// A, or of cluster B if nothing happened in A.
 fn difference(run: &Run, divergence: &Divergence) -> Difference {
-    let (left, right) = (divergence.left, divergence.right);
-    let (a, b) = (side(run, 0, left, right), side(run, 1, right, left));
-    let because = match (divergence.left, divergence.right) {
+    let Divergence { left: event_a, right: event_b, .. } = *divergence;
+    let a = side(run, 0, event_a, event_b);
+    let b = side(run, 1, event_b, event_a);
+    let because = match (event_a, event_b) {
         (Some(event), _) => reasons(run, 0, event),
         (None, Some(event)) => reasons(run, 1, event),
         (None, None) => Vec::new(),
     };
-    let event = match (&a, &b) {
-        (Some(a), _) => a.clone(),
-        (None, Some(b)) => b.clone(),
-        (None, None) => String::new(),
-    };
-    let (at_ms, topic) = (divergence.at.0, divergence.topic.name());
-    Difference { at_ms, event, topic, a, b, because }
+    let event = a.as_ref().or(b.as_ref()).cloned().unwrap_or_default();
+    Difference { at_ms: divergence.at.0, event, topic: divergence.topic.name(), a, b, because }
 }
 
-/// What a world did. If the other one left a learner behind, what this one does with the learner.
-fn side(run: &Run, world: usize, own: Option<EventId>, others: Option<EventId>) -> Option<String> {
-    let other = others.map(|event| &run.worlds()[1 - world].cluster.events()[event.0 as usize]);
-    let knobs = run.worlds()[world].cluster.knobs();
-    let fixed = other.and_then(|other| describe_fixed(&other.kind, &knobs, Lang::En));
-    fixed.or_else(|| own.map(|event| sentence(run, world, event)))
+/// Describes what one cluster did at the divergence: its `event`, if it has one. If `other_event`
+/// left a learner behind in the other cluster, this says how this cluster treats the learner.
+fn side(
+    run: &Run,
+    cluster_index: usize,
+    event: Option<EventId>,
+    other_event: Option<EventId>,
+) -> Option<String> {
+    if let Some(EventId(other_index)) = other_event {
+        let other = &run.worlds()[1 - cluster_index].cluster.events()[other_index as usize];
+        let knobs = run.worlds()[cluster_index].cluster.knobs();
+        if let Some(description) = describe_fixed(&other.kind, &knobs, Lang::En) {
+            return Some(description);
+        }
+    }
+    event.map(|event| sentence(run, cluster_index, event))
 }
 
-fn reasons(run: &Run, world: usize, event: EventId) -> Vec<String> {
-    let events = run.worlds()[world].cluster.events();
+/// The chain of causes of an event as sentences, without the event itself.
+fn reasons(run: &Run, cluster_index: usize, event: EventId) -> Vec<String> {
+    let events = run.worlds()[cluster_index].cluster.events();
     let chain = WhyGraph::of(events, event).chain(events);
-    chain.into_iter().skip(1).map(|cause| sentence(run, world, cause)).collect()
+    chain.into_iter().skip(1).map(|cause| sentence(run, cluster_index, cause)).collect()
 }
 
-/// The event as a sentence; a command as it is typed.
-fn sentence(run: &Run, world: usize, event: EventId) -> String {
-    let cluster = &run.worlds()[world].cluster;
-    let event = &cluster.events()[event.0 as usize];
+/// Describes an event in a sentence. A command is shown as it is typed.
+fn sentence(run: &Run, cluster_index: usize, EventId(event_index): EventId) -> String {
+    let cluster = &run.worlds()[cluster_index].cluster;
+    let event = &cluster.events()[event_index as usize];
     if let EventKind::Commanded(command) = &event.kind {
         return Request::Command(command.clone()).to_string();
     }
     describe(event, &Names::of_cluster(cluster), Lang::En).text
 }
 
-/// Prints both outcomes beside each other; where they differ, in bold letters. A narrow terminal
-/// gets narrow columns.
-fn print_sides(out: &mut impl Write, worlds: &[WorldSummary]) -> io::Result<()> {
-    let [left, right] = worlds else { unreachable!("two worlds were run") };
+/// Prints both outcomes side by side as a table. The header and the rows that differ are bold.
+/// Values are wrapped to fit the terminal.
+fn print_sides(out: &mut impl Write, summaries: &[WorldSummary]) -> io::Result<()> {
+    let [left, right] = summaries else { unreachable!("two worlds were run") };
     let rows = rows(left, right);
     let widest = |column: fn(&[String; 3]) -> &String| {
         rows.iter().map(|row| column(row).chars().count()).max().unwrap_or(0)
     };
-    let name = widest(|[name, ..]| name);
-    let room = terminal::width().saturating_sub(name + 2 * GAP.len()) / 2;
-    let side = widest(|[_, a, _]| a).min(room.max(NARROWEST));
-    for (index, [fact, a, b]) in rows.iter().enumerate() {
+    let name_width = widest(|[name, ..]| name);
+    let free_width = terminal::width().saturating_sub(name_width + 2 * GAP.len());
+    let max_value_width = (free_width / 2).max(NARROWEST);
+    let a_width = widest(|[_, a, _]| a).min(max_value_width);
+
+    for (index, [name, a, b]) in rows.iter().enumerate() {
         let style = if index == 0 || a != b { BOLD } else { Style::new() };
-        let (a, b) = (textwrap::wrap(a, side), textwrap::wrap(b, room.max(NARROWEST)));
-        for line in 0..a.len().max(b.len()) {
-            let fact = if line == 0 { fact } else { "" };
-            let (a, b) = (cell(&a, line), cell(&b, line));
-            writeln!(out, "{fact:<name$}{GAP}{style}{a:<side$}{GAP}{b}{style:#}")?;
+        let a_lines = textwrap::wrap(a, a_width);
+        let b_lines = textwrap::wrap(b, max_value_width);
+        for line in 0..a_lines.len().max(b_lines.len()) {
+            let name = if line == 0 { name } else { "" };
+            let (a, b) = (cell(&a_lines, line), cell(&b_lines, line));
+            writeln!(out, "{name:<name_width$}{GAP}{style}{a:<a_width$}{GAP}{b}{style:#}")?;
         }
     }
     Ok(())
 }
 
-/// A line of a cell; cells that have fewer are empty below.
+/// One line of a wrapped cell; empty if the cell has fewer lines.
 fn cell<'a>(lines: &'a [Cow<'a, str>], line: usize) -> &'a str {
     lines.get(line).map_or("", AsRef::as_ref)
 }
 
 const GAP: &str = "  ";
-/// A column in which a word still fits.
+/// The narrowest column in which a word still fits.
 const NARROWEST: usize = 16;
 
-/// What is said of either cluster: its name, and how it is in each.
+/// The rows of the table: a header with the clusters' names, and then the name of each fact with
+/// its value in both clusters. A dash stands for a fact that only the other cluster has.
 fn rows(left: &WorldSummary, right: &WorldSummary) -> Vec<[String; 3]> {
-    let (a, b) = (report::facts(left), report::facts(right));
+    let left_facts = report::facts(left);
+    let right_facts = report::facts(right);
     let value = |facts: &[Fact], name: &str| {
-        let fact = facts.iter().find(|(known, _)| known == name);
+        let fact = facts.iter().find(|(fact_name, _)| fact_name == name);
         fact.map_or("–".to_owned(), |(_, value)| value.clone())
     };
+    let is_in_left = |name: &str| left_facts.iter().any(|(left_name, _)| left_name == name);
+    let only_right = right_facts.iter().filter(|(name, _)| !is_in_left(name));
+
     let mut rows = vec![[String::new(), report::name(left), report::name(right)]];
-    let only_right = b.iter().filter(|(name, _)| a.iter().all(|(known, _)| known != name));
-    for (name, _) in a.iter().chain(only_right) {
-        rows.push([name.clone(), value(&a, name), value(&b, name)]);
+    for (name, _) in left_facts.iter().chain(only_right) {
+        rows.push([name.clone(), value(&left_facts, name), value(&right_facts, name)]);
     }
     rows
 }
 
+/// Prints when the clusters diverge, what each did then, and the causes.
 fn print_difference(out: &mut impl Write, difference: Option<&Difference>) -> io::Result<()> {
     let Some(difference) = difference else {
         writeln!(out, "\nThe clusters do not differ.")?;
         return Ok(());
     };
+
     let Difference { at_ms, topic, .. } = difference;
     let at = Elapsed(Millis(*at_ms));
     writeln!(out, "\n{BOLD}The clusters diverge at {at}{BOLD:#} ({at_ms} ms), in: {topic}")?;
-    let side = |text: &Option<String>| text.clone().unwrap_or_else(|| "nothing then".to_string());
-    writeln!(out, "  A  {}", side(&difference.a))?;
-    writeln!(out, "  B  {}", side(&difference.b))?;
+    let or_nothing =
+        |text: &Option<String>| text.clone().unwrap_or_else(|| "nothing then".to_string());
+    writeln!(out, "  A  {}", or_nothing(&difference.a))?;
+    writeln!(out, "  B  {}", or_nothing(&difference.b))?;
     for cause in &difference.because {
         writeln!(out, "     because: {cause}")?;
     }

@@ -1,4 +1,5 @@
-//! The program as the host of an exploration: all cores, a time limit, Ctrl-C and a progress line.
+//! Runs the searches and comparisons of the `explore` crate on all CPU cores, with a time limit,
+//! Ctrl-C and a progress line.
 
 use std::num::NonZero;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
@@ -10,9 +11,10 @@ use view::Lang;
 
 use crate::progress::Progress;
 
+/// The command line's implementation of [`Host`].
 pub(crate) struct Cores {
     line: Mutex<Progress>,
-    /// The sequences that were tried.
+    /// The number of command sequences that the search has tried.
     done: AtomicUsize,
     /// The milliseconds after which a search stops.
     pub(crate) limit_ms: Option<u64>,
@@ -22,52 +24,70 @@ pub(crate) struct Cores {
 
 impl Cores {
     pub(crate) fn begin() -> Cores {
-        let (done, is_interrupted) = Default::default();
-        Cores { line: Mutex::new(Progress::begin()), done, limit_ms: None, is_interrupted }
+        Cores {
+            line: Mutex::new(Progress::begin()),
+            done: AtomicUsize::new(0),
+            limit_ms: None,
+            is_interrupted: Arc::default(),
+        }
     }
 
-    fn line(&self) -> std::sync::MutexGuard<'_, Progress> {
+    fn progress_line(&self) -> std::sync::MutexGuard<'_, Progress> {
         self.line.lock().expect("nothing panics with the lock")
     }
 }
 
 impl Host for Cores {
-    /// Each thread takes the next job when it is free, since jobs differ much in their length.
+    /// Runs `work` for all jobs in parallel, and returns the results in the order of the jobs. Each
+    /// thread takes the next job when it is free, because jobs differ widely in their duration.
     fn map<J: Sync, R: Send>(&self, jobs: &[J], work: impl Fn(&J) -> R + Sync) -> Vec<R> {
-        let (next, results) = (AtomicUsize::new(0), Mutex::new(Vec::new()));
+        let next_index = AtomicUsize::new(0);
+        let results = Mutex::new(Vec::new());
         let take_jobs = || {
             loop {
-                let at = next.fetch_add(1, Ordering::Relaxed);
-                let Some(result) = jobs.get(at).map(&work) else { return };
-                results.lock().expect("nothing panics with the lock").push((at, result));
+                let index = next_index.fetch_add(1, Ordering::Relaxed);
+                let Some(job) = jobs.get(index) else { return };
+                let result = work(job);
+                results.lock().expect("nothing panics with the lock").push((index, result));
             }
         };
-        let threads = thread::available_parallelism().map_or(1, NonZero::get).min(jobs.len());
+
+        // The current thread is one of the workers.
+        let thread_count = thread::available_parallelism().map_or(1, NonZero::get).min(jobs.len());
         thread::scope(|scope| {
-            (1..threads).for_each(|_| _ = scope.spawn(take_jobs));
+            for _ in 1..thread_count {
+                scope.spawn(take_jobs);
+            }
             take_jobs();
         });
+
         let mut results = results.into_inner().expect("nothing panics with the lock");
-        results.sort_by_key(|(at, _)| *at);
+        results.sort_by_key(|(index, _)| *index);
         results.into_iter().map(|(_, result)| result).collect()
     }
 
     fn is_over(&self) -> bool {
-        let is_late = self.limit_ms.is_some_and(|ms| u128::from(ms) <= self.line().waited_ms());
-        is_late || self.is_interrupted.load(Ordering::Relaxed)
+        let has_timed_out = self
+            .limit_ms
+            .is_some_and(|limit_ms| self.progress_line().waited_ms() >= u128::from(limit_ms));
+        has_timed_out || self.is_interrupted.load(Ordering::Relaxed)
     }
 
+    /// Shows the progress of a comparison or of a search on the terminal's progress line.
     fn show(&self, progress: explore::Progress<'_>) {
-        let count = || self.done.fetch_add(1, Ordering::Relaxed) + 1;
         let text = match progress {
-            explore::Progress::Played(played) => {
-                return self.line().tell(|waited_ms| played.text(waited_ms as u64, Lang::En));
+            explore::Progress::Played(comparison) => {
+                self.progress_line().tell(|waited_ms| comparison.text(waited_ms as u64, Lang::En));
+                return;
             }
-            explore::Progress::Tried { .. } => format!("try {}", count()),
+            explore::Progress::Tried { .. } => {
+                let try_count = self.done.fetch_add(1, Ordering::Relaxed) + 1;
+                format!("try {try_count}")
+            }
             explore::Progress::Shrinking(actions) => {
                 format!("shrinking a hit: {} lines", actions.len())
             }
         };
-        self.line().tell(|waited_ms| format!("{text}  {} s", waited_ms / 1_000));
+        self.progress_line().tell(|waited_ms| format!("{text}  {} s", waited_ms / 1_000));
     }
 }

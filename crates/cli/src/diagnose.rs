@@ -1,4 +1,5 @@
-//! `regionscope diagnose`: what is wrong with a real cluster, why, and what to type.
+//! `regionscope diagnose`: reports what is wrong with a real cluster (its *findings*), why, and
+//! which commands repair it (the *cures*). With `--before`, it says whether a command is safe.
 
 use std::io::{self, Write};
 use std::path::PathBuf;
@@ -20,7 +21,7 @@ use crate::source::Language;
 use crate::terminal::{self, BOLD, DIM};
 use crate::{Ending, input};
 
-/// Lines do not get shorter than that, however narrow the terminal is.
+/// The minimum width for wrapping text, however narrow the terminal is.
 const NARROWEST: usize = 20;
 
 /// Where the cluster is read from, and what is asked.
@@ -64,46 +65,52 @@ pub(crate) struct Options {
     json: bool,
 }
 
-/// Prints the diagnosis, or the answer about a command.
+/// Reads the cluster, and prints its diagnosis, a cure as a script, or the verdict on the command
+/// of `--before`.
 pub(crate) fn diagnose(options: &Options) -> Result<Ending> {
     let lang = options.lang.lang();
-    let intent = options.before.as_deref().map(|line| Intent::parse(line, lang)).transpose();
-    let mut intent = intent.map_err(|error| anyhow!("--before: {error}"))?;
-    if let Some(intent) = &mut intent {
-        intent.accepts_tiflash_pause = options.accept_tiflash_pause;
+    let mut proposed_command = None;
+    if let Some(line) = &options.before {
+        let mut command =
+            Intent::parse(line, lang).map_err(|error| anyhow!("--before: {error}"))?;
+        command.accepts_tiflash_pause = options.accept_tiflash_pause;
+        proposed_command = Some(command);
     }
+
     let earlier = earlier_sample(options)?;
     let reader = earlier.as_ref().map_or_else(Reader::default, Reader::after);
     let (snapshot, unread) = input::read(reader, &options.files, Some(&options.connection))?;
-    // Only the cluster's own release decides about a cure.
-    let is_simulated = |it: &_| diagnosis::not_simulated(*it, lang).is_none();
+
+    // Cures depend only on the cluster's own release, which comes first.
+    let is_simulated = |release: &_| diagnosis::not_simulated(*release, lang).is_none();
     let releases =
         diagnosis::releases(&snapshot).into_iter().take(1).filter(is_simulated).collect();
-    let asked = diagnosis::Options { failed: None, releases, unread, lang };
-    let mut report = Report::of(&snapshot, &asked);
+    let report_options = diagnosis::Options { failed: None, releases, unread, lang };
+    let mut report = Report::of(&snapshot, &report_options);
     report.note_age(input::now_ms());
     report.muted.clone_from(&options.mute);
     if let Some(earlier) = &earlier {
         report.compare(earlier);
     }
+
     if let Some((code, number)) = options.script {
         return print_script(&report, code, number);
     }
-    let gate = intent.map(|intent| Gate::of(&report, &intent));
+    let verdict = proposed_command.map(|command| Gate::of(&report, &command));
     let mut out = terminal::stdout();
     if options.json {
-        serde_json::to_writer(
-            &mut out,
-            &diagnosis::report::json::diagnosis(&report, gate.as_ref()),
-        )?;
+        let json = diagnosis::report::json::diagnosis(&report, verdict.as_ref());
+        serde_json::to_writer(&mut out, &json)?;
         writeln!(out)?;
-    } else if let Some(gate) = &gate {
-        print(&mut out, &diagnosis::report::lines::verdict(gate, &report))?;
+    } else if let Some(verdict) = &verdict {
+        print(&mut out, &diagnosis::report::lines::verdict(verdict, &report))?;
     } else {
         print(&mut out, &diagnosis::report::lines::diagnosis(&report))?;
     }
     out.flush()?;
-    Ok(match (gate.map(|gate| gate.safety), report.health_unless_muted()) {
+
+    // With `--before`, the exit code reflects the command's safety and not the cluster's health.
+    Ok(match (verdict.map(|verdict| verdict.safety), report.health_unless_muted()) {
         (Some(Safety::Safe), _) | (None, Health::Healthy) => Ending::AsExpected,
         (Some(Safety::Unknown), _) | (None, Health::Unknown) => Ending::NotEnoughData,
         (Some(Safety::Unsafe), _) | (None, Health::Degraded | Health::Unavailable) => {
@@ -112,17 +119,19 @@ pub(crate) fn diagnose(options: &Options) -> Result<Ending> {
     })
 }
 
-/// The first of two samples, if two are asked for. With `--again`, it waits for the second.
+/// The snapshot to compare the current one with, if `--again` or `--earlier` asks for that. With
+/// `--again`, this reads it from PD and then sleeps until the second sample is due.
 fn earlier_sample(options: &Options) -> Result<Option<Snapshot>> {
     if let Some(seconds) = options.again {
         let (first, unread) = input::read(Reader::default(), &[], Some(&options.connection))?;
-        // A PD that did not answer is asked again at once, and the report says why it fails.
+        // If PD did not answer, there is no point in waiting: the report will say why it fails.
         if unread.is_empty() {
             terminal::print_note(&format!("asking PD again in {seconds} s"));
             thread::sleep(Duration::from_secs(seconds));
         }
         return Ok(Some(first));
     }
+
     if options.earlier.is_empty() {
         return Ok(None);
     }
@@ -131,6 +140,7 @@ fn earlier_sample(options: &Options) -> Result<Option<Snapshot>> {
     Ok(Some(earlier))
 }
 
+/// Prints a cure of the finding with this `code` as a Bash script. `number` counts from 1.
 fn print_script(report: &Report<'_>, code: Code, number: usize) -> Result<Ending> {
     let finding = report.findings.iter().find(|finding| finding.code == code);
     let cure = finding.and_then(|finding| finding.cures.get(number - 1));
@@ -140,20 +150,20 @@ fn print_script(report: &Report<'_>, code: Code, number: usize) -> Result<Ending
     Ok(Ending::AsExpected)
 }
 
-/// Reads the code of a finding for clap.
+/// Parses the code of a finding, for clap.
 fn code(name: &str) -> Result<Code, String> {
     let known = Code::ALL.iter().copied().find(|code| code.name() == name.trim());
     known.ok_or_else(|| "expected the code of a finding, such as low-space".to_owned())
 }
 
-/// Reads `CODE` or `CODE:NUMBER` for clap.
+/// Parses `CODE` or `CODE:NUMBER`, for clap. The number defaults to 1.
 fn cure(text: &str) -> Result<(Code, usize), String> {
     let (name, number) = text.split_once(':').unwrap_or((text, "1"));
     let number = number.parse().ok().filter(|number| *number > 0);
     Ok((code(name)?, number.ok_or("expected the number of a cure, from 1")?))
 }
 
-/// Prints lines. Commands are not broken: they are there to be copied.
+/// Prints a report. Prose is wrapped. Commands are not, so that they can be copied.
 pub(crate) fn print(out: &mut impl Write, lines: &[Line]) -> io::Result<()> {
     for Line { indent, style, text } in lines {
         let margin = " ".repeat(*indent);
@@ -168,6 +178,7 @@ pub(crate) fn print(out: &mut impl Write, lines: &[Line]) -> io::Result<()> {
                 print_wrapped(out, text, *indent)?;
             }
             Style::Beside { heading } => {
+                // The heading takes the place of the start of the margin.
                 write!(out, "{BOLD}{heading}{BOLD:#}{}", &margin[display_width(heading)..])?;
                 print_wrapped(out, text, *indent)?;
             }
@@ -179,8 +190,8 @@ pub(crate) fn print(out: &mut impl Write, lines: &[Line]) -> io::Result<()> {
     Ok(())
 }
 
-/// Prints a line that begins at a column. What does not fit on the terminal goes below, a little
-/// to the right.
+/// Prints a line, with the cursor already at `column`. Text that does not fit on the terminal
+/// continues below, indented by two more spaces.
 fn print_wrapped(out: &mut impl Write, line: &str, column: usize) -> io::Result<()> {
     let width = terminal::width().saturating_sub(column).max(NARROWEST);
     let lines = textwrap::wrap(line, textwrap::Options::new(width).subsequent_indent("  "));

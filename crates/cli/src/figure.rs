@@ -1,4 +1,5 @@
-//! `regionscope figure`: an incident's figure as files of one's own.
+//! `regionscope figure`: writes an incident's *figure*, the pages that tell its story step by step,
+//! into a folder or as a single HTML file.
 
 use std::fs;
 use std::io::Write as _;
@@ -30,6 +31,7 @@ pub(crate) struct Options {
     lang: Language,
 }
 
+/// Checks the scenario, writes its figure, and prints the path of the page to open.
 pub(crate) fn figure(options: &Options) -> Result<Ending> {
     let scenario = source::saved(&options.scenario)?.scenario;
     let has_story = scenario.steps.iter().any(|step| !step.looks.is_empty());
@@ -40,14 +42,16 @@ pub(crate) fn figure(options: &Options) -> Result<Ending> {
     if !soundness::check(&scenario)? {
         return Ok(Ending::NotAsExpected);
     }
+
     let bundle = options.source.read()?;
     let story = Story::tell(&scenario);
     let mut out = options.out.clone().unwrap_or_else(|| story.id.clone().into());
     if options.single_file {
-        if out.extension().is_none_or(|ending| !ending.eq_ignore_ascii_case("html")) {
+        if out.extension().is_none_or(|extension| !extension.eq_ignore_ascii_case("html")) {
             out.add_extension("html");
         }
         let page = site::single_file(&story, options.lang.lang(), &bundle)?;
+        // Overwrite only a file that this command has written before.
         if fs::read(&out).is_ok_and(|content| site::is_single_file(&content)) {
             output::replace(&out, |file| file.write_all(page.as_bytes()))?;
         } else {

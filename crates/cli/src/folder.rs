@@ -1,7 +1,8 @@
 //! Writes a site into a folder that may also hold other people's files.
 //!
-//! A record in the folder has the hash of each file that RegionScope wrote. Only a file that still
-//! has such a hash is replaced, and none is deleted: open tabs may need earlier assets.
+//! A *record* file in the folder has the hash of each file that RegionScope wrote. Only a file that
+//! still has such a hash is replaced, and none is deleted: open tabs may need earlier assets. A
+//! *legacy* folder was written by a version of RegionScope that kept no record.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -15,6 +16,7 @@ use crate::output;
 
 const RECORD: &str = ".regionscope.json";
 
+/// The version of the record's format.
 const FORMAT: u32 = 1;
 
 /// The content of a folder.
@@ -26,6 +28,7 @@ pub(crate) enum Kind {
     Figure,
 }
 
+/// The files that RegionScope has written into a folder.
 #[derive(Deserialize, Serialize)]
 struct Record {
     format: u32,
@@ -35,6 +38,7 @@ struct Record {
 }
 
 impl Record {
+    /// Reads the folder's record; `None` if it has none.
     fn read(folder: &Path) -> Result<Option<Record>> {
         let path = folder.join(RECORD);
         let Some(content) = read_if_present(&path)? else { return Ok(None) };
@@ -49,24 +53,28 @@ impl Record {
     }
 }
 
-/// Whether the release before content hashes wrote this folder. It kept no record.
+/// Whether a version of RegionScope without content hashes and records wrote this folder.
 pub(crate) fn is_legacy(folder: &Path) -> bool {
     folder.join("lab/split_lazy.wasm").is_file() && !folder.join(RECORD).exists()
 }
 
-/// Writes all files, or none if one of them would replace somebody's own.
+/// Writes all `files` into `folder`, or none if one would replace a file that RegionScope did not
+/// write, or that was changed since.
 pub(crate) fn write(folder: &Path, files: &Files, kind: Kind) -> Result<()> {
+    // A legacy folder has no record of its kind, but only a whole site has the planner.
     let is_legacy = is_legacy(folder);
-    // Of the legacy folders, only a whole site has the planner.
-    let found = if is_legacy && folder.join("plan").is_dir() { Kind::Site } else { kind };
-    let new = Record { format: FORMAT, kind: found, files: BTreeMap::new() };
-    let mut record = Record::read(folder)?.unwrap_or(new);
+    let assumed_kind = if is_legacy && folder.join("plan").is_dir() { Kind::Site } else { kind };
+    let empty_record = Record { format: FORMAT, kind: assumed_kind, files: BTreeMap::new() };
+    let mut record = Record::read(folder)?.unwrap_or(empty_record);
+    let would_overwrite_site = record.kind == Kind::Site && kind == Kind::Figure;
     ensure!(
-        (record.kind, kind) != (Kind::Site, Kind::Figure),
+        !would_overwrite_site,
         "{} holds the whole site: name another folder with --out",
         folder.display()
     );
     record.kind = kind;
+
+    // Check every file before writing any, and note both its new and its existing hash.
     let mut changed = Vec::new();
     for (name, content) in files {
         let path = folder.join(name);
@@ -76,7 +84,7 @@ pub(crate) fn write(folder: &Path, files: &Files, kind: Kind) -> Result<()> {
         if let Some(existing) = &existing {
             let is_recorded = !hashes.insert(digest(existing));
             ensure!(
-                is_recorded || is_legacy && is_legacy_file(name, existing),
+                is_recorded || (is_legacy && is_legacy_file(name, existing)),
                 "{} was not written by RegionScope, or was changed since: move it away, or name \
                  another folder with --out. Nothing was written",
                 path.display()
@@ -86,38 +94,43 @@ pub(crate) fn write(folder: &Path, files: &Files, kind: Kind) -> Result<()> {
             changed.push(name);
         }
     }
-    // After an interruption, the next call recognizes both the old and the new files.
+
+    // Save both hashes first, so that after an interruption the next call recognizes both the old
+    // and the new files.
     record.write(folder)?;
-    // A host that serves the folder meanwhile never has a page without its assets.
+    // Write assets first, so that a server never has a page without its assets.
     changed.sort_by_key(|name| !name.starts_with("assets/"));
     for name in changed {
         put(folder, name, &files[name])?;
     }
-    record
-        .files
-        .extend(files.iter().map(|(name, content)| (name.clone(), [digest(content)].into())));
+
+    // Now only the new hashes are valid.
+    for (name, content) in files {
+        record.files.insert(name.clone(), BTreeSet::from([digest(content)]));
+    }
     record.write(folder)
 }
 
-/// Whether a file in a legacy folder is RegionScope's, as far as its content can tell.
+/// Whether RegionScope wrote this file of a legacy folder, judging by its name and content.
 fn is_legacy_file(name: &str, content: &[u8]) -> bool {
-    let mark = match name {
+    let signature = match name {
         "embed.js" => "// For a page of documentation:",
         "worker.js" => "// Keeps the static pages that were read",
         "plan-example.txt" => "TIDB_TABLE_ID",
         _ if name.ends_with(".html") => "RegionScope</title>",
         _ => return name.starts_with("lab/") || name.contains("pictures/"),
     };
-    String::from_utf8_lossy(content).contains(mark)
+    String::from_utf8_lossy(content).contains(signature)
 }
 
 fn read_if_present(path: &Path) -> Result<Option<Vec<u8>>> {
     match fs::read(path) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
-        read => read.map(Some).with_context(|| format!("cannot write {}", path.display())),
+        result => result.map(Some).with_context(|| format!("cannot write {}", path.display())),
     }
 }
 
+/// Writes or replaces the file `name` in `folder`, and creates its parent folders.
 fn put(folder: &Path, name: &str, content: &[u8]) -> Result<()> {
     let path = folder.join(name);
     let parent = path.parent().unwrap_or(folder);

@@ -14,7 +14,7 @@ use scenario::library;
 use crate::terminal::{self, HEADING};
 use crate::{Arguments, Ending};
 
-/// Commands that can be copied, each with what it is for. A test reads every one.
+/// Commands that can be copied, each with its purpose. A test parses every one.
 pub(crate) type Examples = &'static [(&'static str, &'static str)];
 
 pub(crate) const ALL: Examples = &[
@@ -117,20 +117,20 @@ pub(crate) fn search_status() -> StyledStr {
     with_codes(SEARCH, "0   nothing was found\n  1   something was found\n  64  wrong usage")
 }
 
-/// The examples, and what the exit code of a command that judges says.
+/// The examples and the exit codes of a command that checks whether a result is as expected.
 pub(crate) fn exit_status(examples: Examples) -> StyledStr {
     let codes = "0   as expected\n  1   not as expected\n  64  wrong usage, or a file with errors";
     with_codes(examples, codes)
 }
 
-/// The same for `diagnose`.
+/// The examples of `diagnose`, and its exit codes.
 pub(crate) fn diagnose_status() -> StyledStr {
     let codes = "0   healthy; with --before, safe\n  1   degraded or unavailable; with --before, \
                  unsafe\n  2   unknown\n  64  wrong usage";
     with_codes(DIAGNOSE, codes)
 }
 
-/// The same for `plan`.
+/// The examples of `plan`, and its exit codes.
 pub(crate) fn plan_status() -> StyledStr {
     let codes = "0   every Region has its majority\n  1   a Region has lost its majority\n  \
                  2   not enough data, or dead stores are not among the failed\n  64  wrong usage";
@@ -142,7 +142,8 @@ fn with_codes(examples: Examples, codes: &str) -> StyledStr {
 }
 
 fn listed(examples: Examples) -> String {
-    let lines = examples.iter().map(|(command, what)| format!("\n  {command}\n          {what}"));
+    let lines =
+        examples.iter().map(|(command, purpose)| format!("\n  {command}\n          {purpose}"));
     format!("{HEADING}Examples:{HEADING:#}{}", lines.collect::<String>())
 }
 
@@ -154,11 +155,13 @@ pub(crate) struct Completions {
 }
 
 impl Completions {
-    /// Prints the script. It asks this program what a word can become, so it never gets old.
+    /// Prints the shell's completion script. The script calls this program for the candidates, so
+    /// it never goes out of date.
     pub(crate) fn print(&self) -> Result<Ending> {
         let name = self.shell.to_possible_value().context("every shell has a name")?;
         let shells = Shells::builtins();
         let shell = shells.completer(name.get_name()).context("this shell cannot complete")?;
+
         let program = env!("CARGO_BIN_NAME");
         let mut script = Vec::new();
         shell.write_registration("COMPLETE", program, program, program, &mut script)?;
@@ -175,14 +178,15 @@ pub(crate) struct Man {
 }
 
 impl Man {
-    /// Prints the page, in roff.
+    /// Prints the manual page of the program or of one subcommand, in roff.
     pub(crate) fn print(&self) -> Result<Ending> {
         let mut command = Arguments::command().disable_help_subcommand(true);
         command.build();
         if let Some(name) = &self.command {
-            let named = command.find_subcommand(name);
-            command = named.with_context(|| format!("there is no command {name}"))?.clone();
+            let subcommand = command.find_subcommand(name);
+            command = subcommand.with_context(|| format!("there is no command {name}"))?.clone();
         }
+
         let mut page = Vec::new();
         clap_mangen::Man::new(command).render(&mut page)?;
         terminal::print_document(&page)?;
@@ -190,14 +194,18 @@ impl Man {
     }
 }
 
-/// What the name of a scenario can become: an incident, a cluster or a file.
-pub(crate) fn scenarios(typed: &OsStr) -> Vec<CompletionCandidate> {
-    let known = library::titles().chain(library::clusters());
-    let known = known.filter(|(id, _)| typed.to_str().is_some_and(|typed| id.starts_with(typed)));
-    let known = known.map(|(id, title)| {
-        CompletionCandidate::new(id).help(Some(title.get(view::Lang::En).to_owned().into()))
-    });
-    known.chain(PathCompleter::file().complete(typed)).collect()
+/// The shell completions for a scenario argument that begins with `prefix`: the library's incidents
+/// and clusters, and files.
+pub(crate) fn scenarios(prefix: &OsStr) -> Vec<CompletionCandidate> {
+    let mut candidates = Vec::new();
+    for (id, title) in library::titles().chain(library::clusters()) {
+        if prefix.to_str().is_some_and(|prefix| id.starts_with(prefix)) {
+            let help = title.get(view::Lang::En).to_owned();
+            candidates.push(CompletionCandidate::new(id).help(Some(help.into())));
+        }
+    }
+    candidates.extend(PathCompleter::file().complete(prefix));
+    candidates
 }
 
 #[cfg(test)]

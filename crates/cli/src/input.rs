@@ -11,79 +11,86 @@ use crate::pd::Connection;
 use crate::progress::Progress;
 use crate::snapshot::Download;
 
-/// Reads PD's answers, if there is a connection, and then the files. Returns the snapshot, and why
-/// parts of it could not be read.
+/// Reads PD's answers, if `--pd` is given, and then the files. Returns the cluster's snapshot, and
+/// an error message for each part that could not be read.
 ///
 /// # Errors
-/// If the connection is given wrongly.
+/// If the options of the connection are invalid.
 pub(crate) fn read(
     mut reader: Reader,
     files: &[PathBuf],
-    pd: Option<&Connection>,
+    connection: Option<&Connection>,
 ) -> Result<(Snapshot, Vec<String>)> {
-    let mut unread = Vec::new();
-    if let Some(pd) = pd.filter(|connection| connection.pd.is_some()) {
+    let mut errors = Vec::new();
+    if let Some(connection) = connection
+        && connection.pd.is_some()
+    {
+        // The answers that arrived before a failure are still used.
         let mut download = Download::default();
-        if let Err(error) = download.fetch(&pd.open()?, &std::env::temp_dir()) {
-            unread.push(format!("{error:#}"));
+        if let Err(error) = download.fetch(&connection.open()?, &std::env::temp_dir()) {
+            errors.push(format!("{error:#}"));
         }
-        unread.extend(download.without_health);
+        errors.extend(download.without_health);
         for (name, answer) in download.files {
             if let Err(error) = reader.read(name, BufReader::new(answer)) {
-                unread.push(format!("cannot read PD's {name} again: {error}"));
+                errors.push(format!("cannot read PD's {name} again: {error}"));
             }
         }
     }
-    unread.extend(read_files(&mut reader, files));
-    Ok((reader.finish(), unread))
+    errors.extend(read_files(&mut reader, files));
+    Ok((reader.finish(), errors))
 }
 
-/// The present, in milliseconds since the Unix epoch.
+/// The current wall-clock time, in milliseconds since the Unix epoch.
 #[expect(clippy::disallowed_types, reason = "the age of real files is told, and decides nothing")]
 pub(crate) fn now_ms() -> u64 {
-    let passed = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH);
-    passed.map_or(0, |passed| passed.as_millis() as u64)
+    let elapsed = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH);
+    elapsed.map_or(0, |elapsed| elapsed.as_millis() as u64)
 }
 
-/// Reads files and folders. Returns why some could not be read.
-fn read_files(reader: &mut Reader, files: &[PathBuf]) -> Vec<String> {
-    let mut unread = Vec::new();
-    let mut found = Vec::new();
-    for file in files {
-        if let Err(error) = add_files(file, &mut found) {
-            unread.push(format!("{}: {error}", file.display()));
+/// Reads files and folders into `reader`, with a progress line. Returns an error message for each
+/// that could not be read.
+fn read_files(reader: &mut Reader, paths: &[PathBuf]) -> Vec<String> {
+    let mut errors = Vec::new();
+    let mut files = Vec::new();
+    for path in paths {
+        if let Err(error) = add_files(path, &mut files) {
+            errors.push(format!("{}: {error}", path.display()));
         }
     }
-    let size = |file: &PathBuf| fs::metadata(file).map_or(0, |file| file.len());
-    let all = found.iter().map(size).sum();
-    let mut reading = Reading { progress: Progress::begin(), done: 0, all };
-    for file in &found {
+
+    let size = |file: &PathBuf| fs::metadata(file).map_or(0, |metadata| metadata.len());
+    let total_bytes = files.iter().map(size).sum();
+    let mut reading = Reading { progress: Progress::begin(), read_bytes: 0, total_bytes };
+    for file in &files {
         if let Err(error) = read_file(reader, file, &mut reading) {
-            unread.push(format!("{}: {error}", file.display()));
+            errors.push(format!("{}: {error}", file.display()));
         }
     }
-    unread
+    errors
 }
 
-/// A folder stands for all files in it, and in its folders.
-fn add_files(path: &Path, found: &mut Vec<PathBuf>) -> io::Result<()> {
+/// Appends `path` to `files` or, if it is a folder, all files below it in the order of their names.
+fn add_files(path: &Path, files: &mut Vec<PathBuf>) -> io::Result<()> {
     if !path.is_dir() {
-        found.push(path.to_owned());
+        files.push(path.to_owned());
         return Ok(());
     }
+
     let mut entries = fs::read_dir(path)?.collect::<io::Result<Vec<_>>>()?;
     entries.sort_by_key(DirEntry::path);
     for entry in entries {
-        // A link may lead back to where it is.
+        // `file_type` does not follow symbolic links, so a link to a folder cannot cause a cycle.
         if entry.file_type()?.is_dir() {
-            add_files(&entry.path(), found)?;
+            add_files(&entry.path(), files)?;
         } else if entry.path().is_file() {
-            found.push(entry.path());
+            files.push(entry.path());
         }
     }
     Ok(())
 }
 
+/// Reads one file into `reader`. The path `-` stands for standard input.
 fn read_file(reader: &mut Reader, path: &Path, reading: &mut Reading) -> io::Result<()> {
     if path == Path::new("-") {
         return reader.read("standard input", io::stdin().lock());
@@ -92,14 +99,14 @@ fn read_file(reader: &mut Reader, path: &Path, reading: &mut Reading) -> io::Res
     reader.read(&path.display().to_string(), BufReader::new(file))
 }
 
-/// How many bytes of all files have been read.
+/// The progress of reading all input files.
 struct Reading {
     progress: Progress,
-    done: u64,
-    all: u64,
+    read_bytes: u64,
+    total_bytes: u64,
 }
 
-/// A file whose reading is shown.
+/// A file that updates the progress line as it is read.
 struct Watched<'a> {
     file: File,
     reading: &'a mut Reading,
@@ -107,10 +114,10 @@ struct Watched<'a> {
 
 impl Read for Watched<'_> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        let read = self.file.read(buffer)?;
-        let Reading { progress, done, all } = &mut *self.reading;
-        *done += read as u64;
-        progress.of_reading(*done, *all);
-        Ok(read)
+        let count = self.file.read(buffer)?;
+        let Reading { progress, read_bytes, total_bytes } = &mut *self.reading;
+        *read_bytes += count as u64;
+        progress.of_reading(*read_bytes, *total_bytes);
+        Ok(count)
     }
 }

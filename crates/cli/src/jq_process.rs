@@ -20,7 +20,7 @@ const CHILD: &str = "--internal-jq";
 /// How often the child checks its time and memory.
 const CHECK_EVERY: Duration = Duration::from_millis(10);
 
-/// The output of the filter, or the reason why it was stopped.
+/// Applies a jq filter to `json`. Returns its output, or the message why it failed or was stopped.
 pub(crate) fn filter(json: &str, filter: &str) -> Result<String, String> {
     let Output { status, stdout, stderr } = run_child(json, filter)
         .map_err(|error| format!("jq: error: cannot start the filter: {error}"))?;
@@ -28,13 +28,15 @@ pub(crate) fn filter(json: &str, filter: &str) -> Result<String, String> {
     match status.code() {
         Some(0) => Ok(String::from_utf8_lossy(&stdout).into_owned()),
         Some(1) => Err(errors.lines().last().unwrap_or_default().to_owned()),
-        // Rust aborts in both cases, and only its message tells them apart.
+        // Rust aborts on a stack overflow and on a failed allocation alike, and only its message
+        // tells them apart.
         _ if errors.contains("overflowed its stack") => Err(refusal(Limit::Depth)),
         _ if errors.contains("memory allocation of") => Err(refusal(Limit::Memory)),
         _ => Err(format!("jq: error: the filter was stopped ({status})")),
     }
 }
 
+/// Starts the child, sends it the JSON and the filter on standard input, and waits for its output.
 fn run_child(json: &str, filter: &str) -> io::Result<Output> {
     let input = serde_json::to_vec(&(json, filter))?;
     let mut command = Command::new(env::current_exe()?);
@@ -57,13 +59,16 @@ pub(crate) fn child_main() -> ExitCode {
     ExitCode::FAILURE
 }
 
+/// Reads the JSON and the filter from standard input, and prints the filter's output. The filter
+/// runs in its own thread, while this one watches the limits on time and memory.
 fn evaluate_within_limits() -> Result<()> {
     let (json, filter): (String, String) = serde_json::from_reader(io::stdin().lock())?;
     let (sender, receiver) = mpsc::channel();
     let evaluator = thread::Builder::new().stack_size(MAX_STACK_MIB << 20);
     evaluator.spawn(move || sender.send(jq::evaluate(&json, &filter)))?;
+
     #[expect(clippy::disallowed_types, reason = "the limit is real time, not simulated time")]
-    let began = std::time::Instant::now();
+    let started_at = std::time::Instant::now();
     let exceeded = loop {
         match receiver.recv_timeout(CHECK_EVERY) {
             Ok(Ok(text)) => return Ok(terminal::print_document(text.as_bytes())?),
@@ -71,10 +76,10 @@ fn evaluate_within_limits() -> Result<()> {
             Err(RecvTimeoutError::Disconnected) => bail!("jq: error: the filter crashed"),
             Err(RecvTimeoutError::Timeout) => {}
         }
-        if memory_stats().is_some_and(|used| MAX_MEMORY_MIB << 20 < used.physical_mem) {
+        if memory_stats().is_some_and(|used| used.physical_mem > MAX_MEMORY_MIB << 20) {
             break Limit::Memory;
         }
-        if u64::from(MAX_SECONDS) <= began.elapsed().as_secs() {
+        if started_at.elapsed().as_secs() >= u64::from(MAX_SECONDS) {
             break Limit::Time;
         }
     };

@@ -1,4 +1,7 @@
-//! `regionscope check`: whether lessons and drills work.
+//! `regionscope check`: plays lessons and drills, and reports the *flaws* that make them fail.
+//!
+//! A lesson is a scenario with an exercise. It may have numbered *variants*, which differ in
+//! details. A *drill* is a built-in lesson whose variant is selected by the number in a link.
 
 use std::collections::BTreeMap;
 use std::io::Write as _;
@@ -39,22 +42,22 @@ pub(crate) struct Options {
 
 /// Plays each lesson and prints its flaws.
 pub(crate) fn check(options: &Options) -> Result<Ending> {
-    let (mut out, mut all_work) = (terminal::stdout(), true);
+    let mut out = terminal::stdout();
+    let mut all_work = true;
     for (name, lesson, mut variants) in options.selected()? {
-        variants.truncate(if lesson.varies() { usize::MAX } else { 1 });
-        let findings = course::check(&lesson, &variants).into_iter();
-        let mut flaws = Vec::from_iter(findings.map(|finding| {
-            (finding.variant, format!("line {}: {}", finding.line, finding.message.en))
-        }));
-        let failed = variants.iter().map(|variant| failed_lines(&lesson, *variant));
-        flaws.extend(failed.into_iter().find(|failed| !failed.is_empty()).unwrap_or_default());
+        if !lesson.varies() {
+            variants.truncate(1);
+        }
+        let flaws = find_flaws(&lesson, &variants);
+
         let count = match variants.len() {
             1 => String::new(),
             count => format!(", {count} variants"),
         };
-        match flaws.is_empty() {
-            true => writeln!(out, "{GOOD}ok{GOOD:#}      {name}{count}")?,
-            false => writeln!(out, "{BAD}FAILED{BAD:#}  {name}{count}")?,
+        if flaws.is_empty() {
+            writeln!(out, "{GOOD}ok{GOOD:#}      {name}{count}")?;
+        } else {
+            writeln!(out, "{BAD}FAILED{BAD:#}  {name}{count}")?;
         }
         for (variant, flaw) in &flaws {
             let variant = if lesson.varies() { format!("variant {variant}, ") } else { "".into() };
@@ -66,41 +69,70 @@ pub(crate) fn check(options: &Options) -> Result<Ending> {
     Ok(Ending::of(all_work))
 }
 
+/// The flaws of a lesson, each with the number of its variant. Failed lines are reported only for
+/// the first variant that has any.
+fn find_flaws(lesson: &Lesson, variants: &[u32]) -> Vec<(u32, String)> {
+    let mut flaws = Vec::new();
+    for finding in course::check(lesson, variants) {
+        flaws.push((finding.variant, format!("line {}: {}", finding.line, finding.message.en)));
+    }
+    for variant in variants {
+        let failures = failed_lines(lesson, *variant);
+        if !failures.is_empty() {
+            flaws.extend(failures);
+            break;
+        }
+    }
+    flaws
+}
+
 impl Options {
-    /// The name, text and variants of each lesson.
+    /// Opens the lessons to check, and returns each with its name and its variants. A course is
+    /// expanded into its lessons.
     fn selected(&self) -> Result<Vec<(String, Lesson, Vec<u32>)>> {
-        let variants = self.variant.map_or_else(|| (0..self.variants).collect(), |one| vec![one]);
+        let mut lessons = Vec::new();
+        for (name, variants) in self.names_and_variants() {
+            let Some(course) = course(&name)? else {
+                let lesson = open(&name)?;
+                lessons.push((name, lesson, variants));
+                continue;
+            };
+            if course.lessons.is_empty() {
+                bail!("the course has no lessons");
+            }
+            for lesson in course.lessons {
+                lessons.push((lesson.id().to_owned(), lesson, variants.clone()));
+            }
+        }
+        Ok(lessons)
+    }
+
+    /// The file, link or ID of each lesson or course that the options select, with the variants to
+    /// check. The default is all built-in lessons and drills.
+    fn names_and_variants(&self) -> Vec<(String, Vec<u32>)> {
+        let variants = match self.variant {
+            Some(variant) => vec![variant],
+            None => (0..self.variants).collect(),
+        };
         let mut selected =
-            Vec::from_iter(self.lessons.iter().map(|lesson| (lesson.clone(), variants.clone())));
+            Vec::from_iter(self.lessons.iter().map(|name| (name.clone(), variants.clone())));
+
         if self.drills.is_some() || self.tickets.is_some() {
+            // Each number in a link stands for a kind of drill, and a seed that is its variant.
             let drills = (1..=self.drills.unwrap_or(0)).map(Number::Drill);
             let tickets = (1..=self.tickets.unwrap_or(0)).map(Number::Ticket);
-            let mut seeds: BTreeMap<String, Vec<u32>> = BTreeMap::new();
-            for number in drills.chain(tickets) {
-                seeds.entry(number.kind().to_owned()).or_default().push(number.seed());
+            let mut seeds_by_kind: BTreeMap<String, Vec<u32>> = BTreeMap::new();
+            for key in drills.chain(tickets) {
+                seeds_by_kind.entry(key.kind().to_owned()).or_default().push(key.seed());
             }
-            selected.extend(seeds);
+            selected.extend(seeds_by_kind);
         } else if selected.is_empty() {
             let lessons = course::parts().into_iter().flat_map(|part| part.lessons);
-            let drills = library::DRILLS.iter().map(|id| (*id).to_owned());
-            selected.extend(
-                lessons.map(|lesson| lesson.id).chain(drills).map(|id| (id, variants.clone())),
-            );
+            let drill_ids = library::DRILLS.iter().map(|id| (*id).to_owned());
+            let ids = lessons.map(|lesson| lesson.id).chain(drill_ids);
+            selected.extend(ids.map(|id| (id, variants.clone())));
         }
-        let mut opened = Vec::new();
-        for (name, variants) in selected {
-            match course(&name)? {
-                Some(course) if course.lessons.is_empty() => bail!("the course has no lessons"),
-                Some(course) => opened.extend(
-                    course
-                        .lessons
-                        .into_iter()
-                        .map(|lesson| (lesson.id().to_owned(), lesson, variants.clone())),
-                ),
-                None => opened.push((name.clone(), open(&name)?, variants)),
-            }
-        }
-        Ok(opened)
+        selected
     }
 }
 
@@ -112,15 +144,19 @@ fn course(name: &str) -> Result<Option<Course>> {
         .map_err(|error| anyhow!("the course cannot be opened: {}", error.en))
 }
 
-/// The failures that `run --strict` would report for the steps and the first solution. They need
-/// the tools' answers, which the page's check does not have.
+/// Plays a variant's story and its first solution, and returns the failures that `run --strict`
+/// would report. These depend on the tools' answers, which `course::check` does not have.
 fn failed_lines(lesson: &Lesson, variant: u32) -> Vec<(u32, String)> {
     let Ok(scenario) = lesson.scenario(variant) else { return Vec::new() };
-    let (release, solution) = (scenario.releases[0], scenario.solution());
+    let release = scenario.releases[0];
+    let solution = scenario.solution();
     let Ok(mut run) = Run::of_releases(scenario, &[release], None) else { return Vec::new() };
+
     let transcript = Transcript::of(&mut run);
     run.play_to_exercise();
-    solution.into_iter().for_each(|step| run.start_step(step));
+    if let Some(step) = solution {
+        run.start_step(step);
+    }
     run.finish_script();
     run::failed_lines(&transcript.take(), true).into_iter().map(|line| (variant, line)).collect()
 }
@@ -139,12 +175,13 @@ pub(crate) fn open(name: &str) -> Result<Lesson> {
     read(name, &text)
 }
 
-/// Reads the text of a lesson's file or link; `name` is for errors.
+/// Parses a lesson from the text of its file or link. `name` appears in error messages.
 pub(crate) fn read(name: &str, text: &str) -> Result<Lesson> {
     if scenario::Opened::from_address(text).is_some() {
         let link = Lesson::from_link(text);
         return link.map_err(|error| anyhow!("the link cannot be opened: {}", error.en));
     }
+    // Parse it as a scenario first, for error messages that point at the line.
     source::read(name, text)?;
     Ok(Lesson::parse(text)?)
 }

@@ -1,4 +1,4 @@
-//! `regionscope list`.
+//! `regionscope list`: prints the library's incidents and clusters, and the simulated releases.
 
 use std::io::Write;
 
@@ -12,6 +12,9 @@ use view::Lang;
 
 use crate::Ending;
 use crate::terminal::{self, BOLD, HEADING};
+
+/// Text is wrapped at this width even on a wider terminal, as longer lines are hard to read.
+const MAX_TEXT_WIDTH: usize = 100;
 
 /// How to print it.
 #[derive(Args)]
@@ -34,7 +37,7 @@ struct Listed {
     id: String,
     title: String,
     opening: String,
-    /// With the fault, and without it.
+    /// The release with the bug, and the one with the fix.
     releases: Vec<&'static str>,
 }
 
@@ -54,6 +57,7 @@ pub(crate) fn list(options: &Options) -> Result<Ending> {
         clusters: clusters.filter_map(library::load).map(Listed::of).collect(),
         releases: Release::ALL.map(Release::name).to_vec(),
     };
+
     let mut out = terminal::stdout();
     if options.json {
         serde_json::to_writer_pretty(&mut out, &report)?;
@@ -65,26 +69,30 @@ pub(crate) fn list(options: &Options) -> Result<Ending> {
     Ok(Ending::AsExpected)
 }
 
+/// Prints the list as text, with a section each for incidents, clusters and releases.
 fn print(out: &mut impl Write, report: &Report) -> Result<()> {
-    // Longer lines are hard to read.
-    let width = terminal::width().min(100);
+    let width = terminal::width().min(MAX_TEXT_WIDTH);
     let wrap = || Wrap::new(width).initial_indent("    ").subsequent_indent("    ");
+
     writeln!(out, "{HEADING}Incidents{HEADING:#}")?;
     for Listed { id, title, opening, releases } in &report.incidents {
         writeln!(out, "  {BOLD}{id}{BOLD:#}  {title}")?;
         writeln!(out, "{}", textwrap::fill(opening, wrap()))?;
         writeln!(out, "    {}", releases.join(" against "))?;
     }
+
     writeln!(out, "\n{HEADING}Clusters in which nothing has happened{HEADING:#}")?;
     for Listed { id, title, .. } in &report.clusters {
         writeln!(out, "  {BOLD}{id}{BOLD:#}  {title}")?;
     }
+
     writeln!(out, "\n{HEADING}Releases{HEADING:#}")?;
     let releases = Release::ALL.map(Release::range).join("  ");
     let wrap = Wrap::new(width).initial_indent("  ").subsequent_indent("  ");
     writeln!(out, "{}", textwrap::fill(&releases, &wrap))?;
     let note = "Only PD has tags for 26.3. TiKV is simulated as its master branch of May 2026.";
     writeln!(out, "{}", textwrap::fill(note, wrap))?;
+
     writeln!(out, "\n{HEADING}Try{HEADING:#}\n  regionscope contrast tikv-18440")?;
     Ok(())
 }

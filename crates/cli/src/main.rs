@@ -1,7 +1,8 @@
 //! `regionscope`: the simulation on the command line, with the same crates as the page.
 //!
-//! Start at [`What`], which lists the subcommands. Most have a module with their `Options` and a
-//! function that returns an [`Ending`]. Files are written through `output.rs`.
+//! Start at [`CliCommand`], which lists the subcommands. Most have a module with their `Options`
+//! and a function that returns an [`ExitReason`]. `source.rs` loads and plays scenarios, `input.rs`
+//! reads real clusters, `terminal.rs` prints, and `output.rs` writes files.
 
 mod bundle;
 mod checks;
@@ -144,12 +145,15 @@ const WRONG_USAGE: u8 = 64;
 const OUTPUT_CLOSED: u8 = 141;
 
 fn main() -> ExitCode {
+    // The console runs `--jq` filters in a child process of this same program.
     if jq_process::is_child() {
         return jq_process::child_main();
     }
 
+    // If a shell asks for completions, this prints them and exits.
     CompleteEnv::with_factory(Arguments::command).complete();
-    let ending = match Arguments::try_parse() {
+
+    let result = match Arguments::try_parse() {
         Ok(arguments) => {
             arguments.color.write_global();
             arguments.what.perform()
@@ -159,12 +163,13 @@ fn main() -> ExitCode {
             let _ = error.print();
             return WRONG_USAGE.into();
         }
+        // clap also returns `--help` and `--version` as errors.
         Err(help) => {
             terminal::checked(help.print()).map(|()| Ending::AsExpected).map_err(Into::into)
         }
     };
 
-    match terminal::finish().and(ending) {
+    match terminal::finish().and(result) {
         Ok(Ending::AsExpected) => ExitCode::SUCCESS,
         Ok(Ending::NotAsExpected) => ExitCode::FAILURE,
         Ok(Ending::NotEnoughData) => NOT_ENOUGH_DATA.into(),
@@ -178,6 +183,7 @@ fn main() -> ExitCode {
 
 impl What {
     fn perform(&self) -> Result<Ending> {
+        // The console and the search handle Ctrl-C themselves.
         if !matches!(self, What::Console(_) | What::Search(_)) {
             output::finish_writes_on_ctrl_c()?;
         }

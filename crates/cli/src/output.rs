@@ -16,23 +16,24 @@ use tempfile::NamedTempFile;
 /// Whether no temporary file exists.
 static IS_IDLE: LazyLock<Arc<AtomicBool>> = LazyLock::new(|| Arc::new(AtomicBool::new(true)));
 
-/// Whether Ctrl-C was pressed while one did.
+/// Whether Ctrl-C was pressed while a temporary file existed.
 static IS_INTERRUPTED: LazyLock<Arc<AtomicBool>> = LazyLock::new(Arc::default);
 
-/// From now on, Ctrl-C during a write ends the program only after that file, so that no temporary
-/// file stays behind. The console and the search have their own use for Ctrl-C.
+/// Makes Ctrl-C during a write end the program only after that file, so that no temporary file
+/// stays behind. The console and the search do not call this, as they handle Ctrl-C themselves.
 pub(crate) fn finish_writes_on_ctrl_c() -> io::Result<()> {
     flag::register_conditional_default(SIGINT, Arc::clone(&IS_IDLE))?;
     flag::register(SIGINT, Arc::clone(&IS_INTERRUPTED)).map(drop)
 }
 
-/// Makes a temporary file beside `path`, for `keep` to fill and rename.
+/// Creates a temporary file beside `path`, and passes it to `fill_and_rename`. If Ctrl-C is
+/// pressed meanwhile, the program ends afterwards.
 fn through_temporary(
     path: &Path,
-    keep: impl FnOnce(NamedTempFile) -> io::Result<()>,
+    fill_and_rename: impl FnOnce(NamedTempFile) -> io::Result<()>,
 ) -> io::Result<()> {
     IS_IDLE.store(false, Ordering::SeqCst);
-    let written = temporary_beside(path).and_then(keep);
+    let written = temporary_beside(path).and_then(fill_and_rename);
     IS_IDLE.store(true, Ordering::SeqCst);
     if IS_INTERRUPTED.load(Ordering::SeqCst) {
         emulate_default_handler(SIGINT)?;
@@ -40,7 +41,7 @@ fn through_temporary(
     written
 }
 
-/// Writes a new file, and refuses a name that is taken.
+/// Creates a file with the content that `write` produces. Fails if the file already exists.
 pub(crate) fn create(
     path: &Path,
     write: impl FnOnce(&mut dyn Write) -> io::Result<()>,
@@ -55,14 +56,14 @@ pub(crate) fn create(
     written.with_context(|| format!("cannot write {}", path.display()))
 }
 
-/// Writes a file whether or not it exists. The caller has checked that an existing one is
-/// RegionScope's own output. It keeps its permissions, and a symbolic link to it stays a link.
+/// Writes a file whether or not it exists. The caller has checked that an existing file is
+/// RegionScope's own output. The file keeps its permissions, and a symbolic link stays a link.
 pub(crate) fn replace(
     path: &Path,
     write: impl FnOnce(&mut dyn Write) -> io::Result<()>,
 ) -> Result<()> {
     let Ok(existing) = fs::metadata(path) else { return create(path, write) };
-    // Renaming alone would also replace a write-protected file.
+    // Open the file for writing first: renaming alone would also replace a write-protected file.
     let written = File::options().write(true).open(path).and_then(|mut opened| {
         // A pipe or a terminal has no content to lose, and must not become a regular file.
         if !existing.is_file() {
@@ -80,7 +81,7 @@ pub(crate) fn replace(
     written.with_context(|| format!("cannot write {}", path.display()))
 }
 
-/// Refuses a name that is taken, also by a dangling link.
+/// Fails if anything exists at `path`, even a dangling symbolic link.
 pub(crate) fn ensure_absent(path: &Path) -> Result<()> {
     ensure!(path.symlink_metadata().is_err(), "cannot write {}: it already exists", path.display());
     Ok(())
@@ -92,6 +93,7 @@ fn temporary_beside(path: &Path) -> io::Result<NamedTempFile> {
     tempfile::Builder::new().prefix(".regionscope-").make_in(folder, |name| File::create_new(name))
 }
 
+/// Fills the temporary file with the content that `write` produces, and syncs it to disk.
 fn fill(
     file: &NamedTempFile,
     write: impl FnOnce(&mut dyn Write) -> io::Result<()>,

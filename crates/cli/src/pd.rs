@@ -1,4 +1,5 @@
-//! The connection to a real PD. It sends only GET, follows no redirect and uses no proxy.
+//! The HTTP client for a real PD. It sends only GET, follows no redirect and uses no proxy. If a
+//! member of PD cannot be reached, it tries the next address.
 
 use std::cell::Cell;
 use std::fs;
@@ -9,7 +10,7 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail, ensure};
 use clap::Args;
-use rustls::crypto::ring;
+use rustls::crypto::{CryptoProvider, ring};
 use rustls::pki_types::pem::PemObject;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer};
 use rustls::sign::CertifiedKey;
@@ -18,29 +19,32 @@ use ureq::tls::{Certificate, ClientCert, PrivateKey, RootCerts, TlsConfig};
 
 use crate::terminal;
 
-/// The largest answer, in bytes. A page of Regions has about a megabyte.
+/// The maximum size of a response, in bytes. A page of Regions has about a megabyte.
 const LARGEST: u64 = 1 << 30;
 
-/// The time for a connection, so that a member whose machine is gone is passed over soon.
+/// The timeout for connecting. It is short, so that a member whose machine is gone is skipped soon.
 const CONNECT_SECONDS: u64 = 5;
 
-/// How long a request is waited for, and repeated.
+/// The number of characters of an error response that are quoted in the error message.
+const MAX_QUOTED_CHARS: usize = 300;
+
+/// The timeout of a request, and how often it is retried.
 #[derive(Clone, Copy)]
 pub(crate) struct Patience {
-    /// The time for one answer.
+    /// The timeout of one attempt.
     seconds: u64,
-    /// The pauses before each further try, in milliseconds.
+    /// The pause before each retry, in milliseconds.
     pauses_ms: &'static [u64],
 }
 
 impl Patience {
-    /// For an answer that is needed. A failover of PD takes about 12 s.
+    /// For a response that is required. It outlasts a failover of PD, which takes about 12 s.
     pub(crate) const LONG: Patience =
         Patience { seconds: 30, pauses_ms: &[200, 1_000, 2_000, 4_000, 4_000, 4_000] };
-    /// For an answer that the report can do without.
+    /// For a response that the report can do without.
     pub(crate) const SHORT: Patience = Patience { seconds: 30, pauses_ms: &[200, 1_000] };
     /// For the health of the members. PD asks them in turn, and waits 3 s for each that hangs.
-    /// This outlasts four. PD: `cluster.go:CheckHealth`.
+    /// The timeout allows for four of those. PD: `cluster.go:CheckHealth`.
     pub(crate) const HEALTH: Patience = Patience { seconds: 15, pauses_ms: &[] };
 }
 
@@ -64,13 +68,17 @@ pub(crate) struct Connection {
 }
 
 impl Connection {
-    /// Checks the addresses and reads the certificates. An error is one of usage: nothing has been
-    /// sent yet.
+    /// Validates the addresses, reads the certificates, and builds the client. Nothing is sent yet,
+    /// so every error is one of usage.
     pub(crate) fn open(&self) -> Result<Pd> {
-        let list = self.pd.as_deref().unwrap_or_default().split(',').map(str::trim);
-        let addresses = list.filter(|address| !address.is_empty()).map(|address| self.url(address));
-        let addresses = addresses.collect::<Result<Vec<String>>>()?;
+        let mut addresses = Vec::new();
+        for address in self.pd.as_deref().unwrap_or_default().split(',').map(str::trim) {
+            if !address.is_empty() {
+                addresses.push(self.url(address)?);
+            }
+        }
         ensure!(!addresses.is_empty(), "`--pd` needs an address, such as http://10.0.1.10:2379");
+
         let config =
             Agent::config_builder().http_status_as_error(false).proxy(None).max_redirects(0);
         let config = config.timeout_connect(Some(Duration::from_secs(CONNECT_SECONDS)));
@@ -81,74 +89,82 @@ impl Connection {
         Ok(Pd { addresses, current: Cell::new(0), agent: config.build().new_agent() })
     }
 
-    /// An address as pd-ctl takes it, as a URL. pd-ctl: `global.go:checkURL`.
+    /// Converts an address in any form that pd-ctl accepts into a URL. The scheme has to be `https`
+    /// with `--cacert`, and `http` without. pd-ctl: `global.go:checkURL`.
     fn url(&self, address: &str) -> Result<String> {
-        let usual = if self.cacert.is_some() { "https" } else { "http" };
+        let expected_scheme = if self.cacert.is_some() { "https" } else { "http" };
         let (scheme, host) = match address.split_once("://") {
-            Some(("tikv", host)) => (usual, host),
+            Some(("tikv", host)) => (expected_scheme, host),
             Some(parts) => parts,
-            None => (usual, address),
+            None => (expected_scheme, address),
         };
         match scheme {
-            _ if scheme == usual => Ok(format!("{scheme}://{}", host.trim_end_matches('/'))),
+            _ if scheme == expected_scheme => {
+                Ok(format!("{scheme}://{}", host.trim_end_matches('/')))
+            }
             "https" => bail!("https needs the cluster's CA certificate: add `--cacert FILE`"),
             "http" => bail!("`--cacert` is for TLS, but {address} does not begin with https"),
             _ => bail!("the address of PD begins with http:// or https://, but {address} does not"),
         }
     }
 
+    /// The TLS settings: trust only the CA in `cacert`, and use the client certificate if given.
     fn tls(&self, cacert: &Path) -> Result<TlsConfig> {
         #[expect(deprecated, reason = "the other provider takes a minute more to build")]
         let provider = Arc::new(ring::default_provider());
         let trusted = for_agent(&certificates(cacert)?);
-        let own = match (&self.cert, &self.key) {
-            (Some(cert), Some(key)) => {
-                let chain = certificates(cert)?;
-                let read = || format!("no private key can be read from {}", key.display());
-                let pem = fs::read(key).with_context(read)?;
-                let der = PrivateKeyDer::from_pem_slice(&pem).with_context(read)?;
-                let own = for_agent(&chain);
-                // The agent would panic.
-                if let Err(error) = CertifiedKey::from_der(chain, der, &provider) {
-                    let (cert, key) = (cert.display(), key.display());
-                    // rustls passes this error of webpki on without a type that can be matched.
-                    ensure!(
-                        !format!("{error:?}").contains("UnsupportedCertVersion"),
-                        "{cert} is an X.509 certificate of version 1, and version 3 is needed: \
-                         sign it with an extension, as by `openssl x509 -req -extfile`"
-                    );
-                    return Err(error).context(format!("{key} is not the key of {cert}"));
-                }
-                Some(ClientCert::new_with_certs(&own, PrivateKey::from_pem(&pem)?))
-            }
+        let client_cert = match (&self.cert, &self.key) {
+            (Some(cert), Some(key)) => Some(read_client_cert(cert, key, &provider)?),
             (None, _) | (_, None) => None,
         };
         Ok(TlsConfig::builder()
             .root_certs(RootCerts::new_with_certs(&trusted))
-            .client_cert(own)
+            .client_cert(client_cert)
             .unversioned_rustls_crypto_provider(provider)
             .build())
     }
 }
 
-/// The certificates in a file.
+/// Reads the client's certificate chain and its private key, and checks that they belong together.
+fn read_client_cert(cert: &Path, key: &Path, provider: &CryptoProvider) -> Result<ClientCert> {
+    let chain = certificates(cert)?;
+    let ureq_chain = for_agent(&chain);
+    let no_key = || format!("no private key can be read from {}", key.display());
+    let key_pem = fs::read(key).with_context(no_key)?;
+    let key_der = PrivateKeyDer::from_pem_slice(&key_pem).with_context(no_key)?;
+
+    // Check the pair here, because ureq would panic on one that rustls rejects.
+    if let Err(error) = CertifiedKey::from_der(chain, key_der, provider) {
+        let (cert, key) = (cert.display(), key.display());
+        // rustls passes this error of webpki on without a type that can be matched.
+        ensure!(
+            !format!("{error:?}").contains("UnsupportedCertVersion"),
+            "{cert} is an X.509 certificate of version 1, and version 3 is needed: \
+             sign it with an extension, as by `openssl x509 -req -extfile`"
+        );
+        return Err(error).context(format!("{key} is not the key of {cert}"));
+    }
+    Ok(ClientCert::new_with_certs(&ureq_chain, PrivateKey::from_pem(&key_pem)?))
+}
+
+/// Reads the certificates in a PEM file, which has to contain at least one.
 fn certificates(path: &Path) -> Result<Vec<CertificateDer<'static>>> {
-    let read = || format!("no certificate can be read from {}", path.display());
-    let certificates = CertificateDer::pem_file_iter(path).with_context(read)?;
-    let certificates = certificates.collect::<Result<Vec<_>, _>>().with_context(read)?;
-    ensure!(!certificates.is_empty(), read());
+    let message = || format!("no certificate can be read from {}", path.display());
+    let certificates = CertificateDer::pem_file_iter(path).with_context(message)?;
+    let certificates = certificates.collect::<Result<Vec<_>, _>>().with_context(message)?;
+    ensure!(!certificates.is_empty(), message());
     Ok(certificates)
 }
 
 fn for_agent(certificates: &[CertificateDer<'_>]) -> Vec<Certificate<'static>> {
-    certificates.iter().map(|one| Certificate::from_der(one).to_owned()).collect()
+    certificates.iter().map(|der| Certificate::from_der(der).to_owned()).collect()
 }
 
-/// A PD that is asked.
+/// A client for the members of one PD cluster.
 pub(crate) struct Pd {
-    /// Its members, without a `/` at their ends.
+    /// The URLs of the members, without a trailing `/`.
     addresses: Vec<String>,
-    /// The member that is asked first: the one that answered last.
+    /// The index of the member to ask first, modulo their number. It advances after a failure.
     current: Cell<usize>,
     agent: Agent,
 }
@@ -156,13 +172,14 @@ pub(crate) struct Pd {
 /// The outcome of one request to a PD member that could be reached.
 enum Try {
     Answered(Vec<u8>),
-    /// It may work a moment later: PD elects a leader, limits the rate, or the answer was cut.
+    /// A retry may work: PD is electing a leader or limiting the rate, or the response was cut off.
     Again(String),
     Refused(String),
 }
 
 impl Pd {
-    /// The answer, or the reason why PD gave none.
+    /// Requests `path`, and returns the response's body or the reason why PD refused. A temporary
+    /// failure is retried at the next member.
     ///
     /// # Errors
     /// If no member can be reached.
@@ -171,16 +188,16 @@ impl Pd {
         loop {
             match (self.try_any(path, patience.seconds)?, pauses.next()) {
                 (Try::Answered(body), _) => return Ok(Ok(body)),
-                (Try::Again(_), Some(ms)) => {
-                    self.current.set(self.current.get() + 1);
-                    thread::sleep(Duration::from_millis(*ms));
+                (Try::Again(_), Some(pause_ms)) => {
+                    self.switch_to_next_member();
+                    thread::sleep(Duration::from_millis(*pause_ms));
                 }
-                (Try::Again(why), None) | (Try::Refused(why), _) => return Ok(Err(why)),
+                (Try::Again(reason), None) | (Try::Refused(reason), _) => return Ok(Err(reason)),
             }
         }
     }
 
-    /// A likely mistake in the addresses, for the message after a failure.
+    /// A hint about a likely mistake in the addresses, for the error message after a failure.
     pub(crate) fn mistake(&self) -> Option<&'static str> {
         self.addresses.iter().find_map(|address| {
             if address.contains("/dashboard") {
@@ -195,20 +212,21 @@ impl Pd {
         })
     }
 
-    /// Asks the first member that can be reached.
-    fn try_any(&self, path: &str, seconds: u64) -> Result<Try> {
+    /// Requests `path` once from the first member that can be reached, starting at the current one.
+    /// Fails if none can.
+    fn try_any(&self, path: &str, timeout_seconds: u64) -> Result<Try> {
+        let timeout = Some(Duration::from_secs(timeout_seconds));
         let mut errors = Vec::new();
-        for left in (0..self.addresses.len()).rev() {
+        for remaining_members in (0..self.addresses.len()).rev() {
             let address = &self.addresses[self.current.get() % self.addresses.len()];
             let url = format!("{address}{path}");
-            let request = self.agent.get(&url).config();
-            match request.timeout_global(Some(Duration::from_secs(seconds))).build().call() {
-                Ok(answer) => return Ok(read(&url, answer)),
-                Err(ureq::Error::Timeout(reason)) => {
-                    let is_connecting = matches!(reason, ureq::Timeout::Connect);
-                    let seconds = if is_connecting { CONNECT_SECONDS } else { seconds };
+            match self.agent.get(&url).config().timeout_global(timeout).build().call() {
+                Ok(response) => return Ok(read(&url, response)),
+                Err(ureq::Error::Timeout(phase)) => {
+                    let was_connecting = matches!(phase, ureq::Timeout::Connect);
+                    let seconds = if was_connecting { CONNECT_SECONDS } else { timeout_seconds };
                     errors.push(format!("cannot reach {url}: no answer within {seconds} s"));
-                    if left > 0 {
+                    if remaining_members > 0 {
                         terminal::print_note(&format!(
                             "{address} does not answer; trying the next"
                         ));
@@ -216,20 +234,27 @@ impl Pd {
                 }
                 Err(error) => errors.push(format!("cannot reach {url}: {error}")),
             }
-            self.current.set(self.current.get() + 1);
+            self.switch_to_next_member();
         }
         bail!(errors.join("\n"))
     }
+
+    fn switch_to_next_member(&self) {
+        self.current.set(self.current.get() + 1);
+    }
 }
 
-fn read(url: &str, mut answer: ureq::http::Response<ureq::Body>) -> Try {
-    let status = answer.status().as_u16();
-    let body = match answer.body_mut().with_config().limit(LARGEST).read_to_vec() {
+/// Reads the body of a response, and decides by its HTTP status whether a retry may help.
+fn read(url: &str, mut response: ureq::http::Response<ureq::Body>) -> Try {
+    let status = response.status().as_u16();
+    let body = match response.body_mut().with_config().limit(LARGEST).read_to_vec() {
         Ok(body) => body,
         Err(error) => return Try::Again(format!("the answer to {url} was cut: {error}")),
     };
-    let said = || {
-        let text: String = String::from_utf8_lossy(&body).trim().chars().take(300).collect();
+
+    let error_message = || {
+        let text: String =
+            String::from_utf8_lossy(&body).trim().chars().take(MAX_QUOTED_CHARS).collect();
         format!("PD answers {status} to {url}: {}", text.replace(char::is_control, " "))
     };
     match status {
@@ -237,7 +262,7 @@ fn read(url: &str, mut answer: ureq::http::Response<ureq::Body>) -> Try {
         300..400 => {
             Try::Refused(format!("{url} redirects to another address, which is not followed"))
         }
-        429 | 500.. => Try::Again(said()),
-        _ => Try::Refused(said()),
+        429 | 500.. => Try::Again(error_message()),
+        _ => Try::Refused(error_message()),
     }
 }

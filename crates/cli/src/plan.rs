@@ -1,4 +1,4 @@
-//! `regionscope plan`: what `unsafe remove-failed-stores` would do to a real cluster.
+//! `regionscope plan`: predicts what `unsafe remove-failed-stores` would do to a real cluster.
 
 use std::io::{self, Write};
 use std::path::PathBuf;
@@ -44,6 +44,8 @@ pub(crate) struct Options {
     json: bool,
 }
 
+/// Reads the cluster, and prints its recovery plan. The exit code says whether any Region has lost
+/// its majority.
 pub(crate) fn plan(options: &Options) -> Result<Ending> {
     let lang = options.lang.lang();
     let (snapshot, unread) =
@@ -51,22 +53,27 @@ pub(crate) fn plan(options: &Options) -> Result<Ending> {
     if let Some(path) = &options.save_masked {
         output::create(path, |file| write_masked(&snapshot, file, lang))?;
     }
+
     let failed = options.failed.as_ref().map(|failed| failed.iter().copied().collect());
-    let asked = diagnosis::Options { failed, releases: options.tikv.clone(), unread, lang };
-    let mut report = Report::of(&snapshot, &asked);
+    let report_options =
+        diagnosis::Options { failed, releases: options.tikv.clone(), unread, lang };
+    let mut report = Report::of(&snapshot, &report_options);
     report.note_age(input::now_ms());
+
     let mut out = terminal::stdout();
     if options.json {
         serde_json::to_writer(&mut out, &PlanJson::of(&report))?;
         writeln!(out)?;
     } else {
         diagnose::print(&mut out, &lines::plan(&report))?;
-        // Otherwise the plan itself has the next step: a recovery, or more files.
+        // If no recovery is needed, print the cluster's other faults. In the other cases, the plan
+        // already names the next step: a recovery, or more input files.
         if report.plan_verdict() == Majorities::NoMajorityLost && report.faults().next().is_some() {
             diagnose::print(&mut out, &lines::findings(&report))?;
         }
     }
     out.flush()?;
+
     Ok(match report.plan_verdict() {
         Majorities::NoMajorityLost => Ending::AsExpected,
         Majorities::NotEnoughData => Ending::NotEnoughData,
@@ -74,13 +81,14 @@ pub(crate) fn plan(options: &Options) -> Result<Ending> {
     })
 }
 
-/// What a ticket gets. Its first line says so, which the reader skips.
+/// Writes the snapshot with its addresses, keys and names masked, for a support ticket. The first
+/// line is a comment that says so, which the parser skips.
 fn write_masked(snapshot: &Snapshot, mut file: &mut dyn Write, lang: Lang) -> io::Result<()> {
     writeln!(file, "# {}", lang.text("plan-masked"))?;
     snapshot.clone().masked().write(&mut file)
 }
 
-/// Reads a store's ID for clap.
+/// Parses a store's ID, for clap.
 fn store(text: &str) -> Result<StoreId, String> {
     text.trim().parse().map(StoreId).map_err(|_| "expected a store ID".to_owned())
 }

@@ -1,4 +1,5 @@
-//! `regionscope precheck`: the health check of a table, after a scenario or in the midst of one.
+//! `regionscope precheck`: checks whether the TiFlash replicas of a table can be changed safely, at
+//! the end of a scenario or at a given time in it.
 
 use std::io::Write;
 
@@ -31,25 +32,28 @@ pub(crate) struct Options {
     json: bool,
 }
 
+/// Plays the scenario, checks the table, and prints the result with advice.
 pub(crate) fn precheck(options: &Options) -> Result<Ending> {
     let Options { source, table, tikv, at, json } = options;
     let saved = source.load_in(*tikv)?;
     let Played { run, cut_short } = Playback::begin(saved, *at)?.finish(|_| {});
+
     let cluster = &run.worlds()[0].cluster;
-    let found = Precheck::of(cluster, table, Lang::En);
-    let mut found = found.map_err(|_| anyhow!("there is no table {table}; {}", tables(cluster)))?;
+    let mut precheck = Precheck::of(cluster, table, Lang::En)
+        .map_err(|_| anyhow!("there is no table {table}; {}", tables(cluster)))?;
     let mut progress = Progress::begin();
-    found.advise(cluster, || progress.of_search());
+    precheck.advise(cluster, || progress.of_search());
     drop(progress);
+
     let mut out = terminal::stdout();
     if *json {
-        serde_json::to_writer_pretty(&mut out, &found)?;
+        serde_json::to_writer_pretty(&mut out, &precheck)?;
         writeln!(out)?;
     } else {
-        writeln!(out, "{}", found.text(Lang::En))?;
+        writeln!(out, "{}", precheck.text(Lang::En))?;
     }
     out.flush()?;
-    Ok(cut_short.unwrap_or(Ending::of(found.healthy)))
+    Ok(cut_short.unwrap_or(Ending::of(precheck.healthy)))
 }
 
 fn tables(cluster: &Cluster) -> String {

@@ -45,32 +45,34 @@ impl Progress {
 
     /// Shows how long the search for advice has taken. Its total time is not known.
     pub(crate) fn of_search(&mut self) {
-        let what = Lang::En.text("advice-pending");
-        self.tell(|waited_ms| format!("{what}  {} s", waited_ms / 1_000));
+        let label = Lang::En.text("advice-pending");
+        self.tell(|waited_ms| format!("{label}  {} s", waited_ms / 1_000));
     }
 
-    /// The time since it began.
+    /// The milliseconds since the work began.
     pub(crate) fn waited_ms(&self) -> u128 {
         self.began.elapsed().as_millis()
     }
 
-    /// Redraws the line if that is due. `text` gets the milliseconds since the start.
+    /// Redraws the line, but not too soon after the start or the last redraw. `text` receives the
+    /// milliseconds since the start, and is called only for a redraw.
     pub(crate) fn tell(&mut self, text: impl FnOnce(u128) -> String) {
         if !self.is_terminal {
             return;
         }
-        let waited = self.waited_ms();
+        let waited_ms = self.waited_ms();
         let due_ms = self.drawn_at_ms.map_or(PATIENCE_MS, |drawn_at| drawn_at + REDRAWN_EVERY_MS);
-        if waited >= due_ms {
-            self.drawn_at_ms = Some(waited);
-            self.draw(&text(waited));
+        if waited_ms >= due_ms {
+            self.drawn_at_ms = Some(waited_ms);
+            self.draw(&text(waited_ms));
         }
     }
 
+    /// Erases the terminal's current line, and writes `text` in its place.
     fn draw(&self, text: &str) {
-        let mut error = anstream::stderr().lock();
-        // A terminal that is gone needs no progress.
-        let _ = write!(error, "\r\x1b[K{text}").and_then(|()| error.flush());
+        let mut stderr = anstream::stderr().lock();
+        // Ignore errors: a terminal that is gone needs no progress line.
+        let _ = write!(stderr, "\r\x1b[K{text}").and_then(|()| stderr.flush());
     }
 }
 

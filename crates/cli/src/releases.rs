@@ -1,4 +1,8 @@
-//! `regionscope releases`: one question about a run, and how each release answers it.
+//! `regionscope releases`: plays a run in every release, and compares the outcomes.
+//!
+//! The result is put as *questions*, each about one kind of harm, which every release answers. A
+//! *boundary* is a pair of releases between which the outcome changes, and its *deciding behaviors*
+//! are the simulated differences between those releases that cause the change.
 
 use std::io::{self, Write};
 
@@ -6,8 +10,8 @@ use anyhow::Result;
 use clap::Args;
 use explore::{Aspect, Behaviors, Comparison, Fact, Group, Outcome, Question, Rerun, is_lts};
 use serde_json::{Value, json};
-use sim::Release;
 use sim::ids::MINUTE;
+use sim::{Millis, Release};
 use view::Lang;
 
 use crate::Ending;
@@ -15,11 +19,14 @@ use crate::cores::Cores;
 use crate::source::{self, Source};
 use crate::terminal::{self, BOLD};
 
-/// The version of the JSON of `releases` and `search`.
+/// The version of the JSON format of `releases` and `search`.
 pub(crate) const FORMAT: u64 = 1;
 
-/// The simulated hours from which a run takes minutes to play in every release.
+/// A run of this many simulated hours takes minutes to play in every release, and gets a warning.
 const LONG_RUN_HOURS: u64 = 4;
+
+/// The minimum width for wrapping text, however narrow the terminal is.
+const MIN_TEXT_WIDTH: usize = 40;
 
 /// The run to play, and the form of the result.
 #[derive(Args)]
@@ -37,12 +44,14 @@ pub(crate) struct Options {
 /// Plays the run in every release, and prints the answer for the user's release first.
 pub(crate) fn releases(options: &Options) -> Result<Ending> {
     let saved = options.source.load()?;
-    let own = saved.record.worlds.first().and_then(|(release, _)| *release);
-    let present = options.tikv.or(own).unwrap_or(saved.scenario.releases[0]);
+    let recorded_release = saved.record.worlds.first().and_then(|config| config.release);
+    let user_release = options.tikv.or(recorded_release).unwrap_or(saved.scenario.releases[0]);
     let scenario = saved.scenario.clone();
+
     let rerun = Rerun::of(saved);
-    let hours = rerun.length().0 / (60 * MINUTE);
-    if LONG_RUN_HOURS <= hours {
+    let Millis(duration_ms) = rerun.length();
+    let hours = duration_ms / (60 * MINUTE);
+    if hours >= LONG_RUN_HOURS {
         terminal::print_note(&format!(
             "This will take long: each of {} releases has to play {hours} simulated hours. \
              Ctrl-C stops it, and a shorter run is answered sooner.",
@@ -51,32 +60,41 @@ pub(crate) fn releases(options: &Options) -> Result<Ending> {
     }
     let comparison = Comparison::of(&rerun, &Cores::begin());
     let questions = comparison.questions(&scenario);
+    let (main_question, other_questions) = (&questions[0], &questions[1..]);
+
     let mut out = terminal::stdout();
     if options.json {
-        let report = report(&scenario.id, &comparison, &questions[0], present);
+        let report = report(&scenario.id, &comparison, main_question, user_release);
         serde_json::to_writer_pretty(&mut out, &report)?;
         writeln!(out)?;
     } else {
-        print_answer(&mut out, &questions[0], present)?;
-        print_rows(&mut out, &questions[0], present)?;
-        print_deciding(&mut out, &questions[0])?;
-        if 1 < questions.len() {
+        print_answer(&mut out, main_question, user_release)?;
+        print_rows(&mut out, main_question, user_release)?;
+        print_deciding(&mut out, main_question)?;
+        if !other_questions.is_empty() {
             writeln!(out, "\n{BOLD}Other questions that releases answer differently{BOLD:#}")?;
         }
-        for other in &questions[1..] {
-            writeln!(out, "{}", wrapped(&other.text(Lang::En), "    ", "    "))?;
-            writeln!(out, "{}", wrapped(&other.summary(present, Lang::En), "      ", "      "))?;
+        for question in other_questions {
+            writeln!(out, "{}", wrapped(&question.text(Lang::En), "    ", "    "))?;
+            let summary = question.summary(user_release, Lang::En);
+            writeln!(out, "{}", wrapped(&summary, "      ", "      "))?;
         }
     }
     out.flush()?;
     Ok(Ending::AsExpected)
 }
 
-fn print_answer(out: &mut impl Write, question: &Question<'_>, present: Release) -> io::Result<()> {
+/// Prints the question, its answer for the user's release, and notes: on the advised upgrade, on a
+/// reverted fix, and on what happens in every release.
+fn print_answer(
+    out: &mut impl Write,
+    question: &Question<'_>,
+    user_release: Release,
+) -> io::Result<()> {
     let lang = Lang::En;
     writeln!(out, "{BOLD}{}{BOLD:#}", wrapped(&question.text(lang), "", ""))?;
-    writeln!(out, "{}", wrapped(&question.summary(present, lang), "", ""))?;
-    if question.advised(present).is_some() {
+    writeln!(out, "{}", wrapped(&question.summary(user_release, lang), "", ""))?;
+    if question.advised(user_release).is_some() {
         writeln!(out, "{}", wrapped(lang.text("releases-no-repair"), "", ""))?;
     }
     if let Some((_, incident)) = question.taken_back() {
@@ -88,12 +106,18 @@ fn print_answer(out: &mut impl Write, question: &Question<'_>, present: Release)
     Ok(())
 }
 
-/// A line for each bar, and then the releases that have no row.
-fn print_rows(out: &mut impl Write, question: &Question<'_>, present: Release) -> io::Result<()> {
+/// Prints the answers of the LTS releases, with a line for each span of releases that answer alike.
+/// The other releases follow, grouped by answer.
+fn print_rows(
+    out: &mut impl Write,
+    question: &Question<'_>,
+    user_release: Release,
+) -> io::Result<()> {
     let lang = Lang::En;
     let mut lines = Vec::new();
-    for row in question.rows(&[present]) {
+    for row in question.rows(&[user_release]) {
         for bar in &row.bars {
+            // A row with a single answer is named as a whole.
             let releases = if row.bars.len() == 1 { lang.list(&row.names) } else { bar.span(lang) };
             lines.push((releases, bar.answer));
         }
@@ -108,14 +132,15 @@ fn print_rows(out: &mut impl Write, question: &Question<'_>, present: Release) -
     for (answer, mut releases) in question.by_answer() {
         releases.retain(|release| !is_lts(release));
         if !releases.is_empty() {
-            let (sign, releases) = (answer.sign(), Comparison::ranges(&releases, lang));
-            let line = format!("{sign} {}: {releases}", answer.text(lang));
+            let ranges = Comparison::ranges(&releases, lang);
+            let line = format!("{} {}: {ranges}", answer.sign(), answer.text(lang));
             writeln!(out, "{}", wrapped(&line, "    ", "      "))?;
         }
     }
     Ok(())
 }
 
+/// Prints each boundary at which the question's answer changes, with its deciding behaviors.
 fn print_deciding(out: &mut impl Write, question: &Question<'_>) -> io::Result<()> {
     for boundary in question.deciding() {
         writeln!(out, "\n{BOLD}{}{BOLD:#}", boundary.title())?;
@@ -127,7 +152,7 @@ fn print_deciding(out: &mut impl Write, question: &Question<'_>) -> io::Result<(
     Ok(())
 }
 
-/// The deciding behaviors under their heading.
+/// Prints a heading, and how each deciding behavior changes between the releases `from` and `to`.
 pub(crate) fn print_behaviors(
     out: &mut impl Write,
     behaviors: &Behaviors,
@@ -135,80 +160,104 @@ pub(crate) fn print_behaviors(
     to: Release,
 ) -> io::Result<()> {
     writeln!(out, "    {}", behaviors.heading(Lang::En))?;
-    let changes = behaviors.changes(from, to, Lang::En);
-    changes.iter().try_for_each(|change| writeln!(out, "{}", wrapped(change, "    - ", "      ")))
+    for change in behaviors.changes(from, to, Lang::En) {
+        writeln!(out, "{}", wrapped(&change, "    - ", "      "))?;
+    }
+    Ok(())
 }
 
-/// A text in lines that fit the terminal.
-pub(crate) fn wrapped(text: &str, first: &str, others: &str) -> String {
-    let options = textwrap::Options::new(terminal::width().max(40)).break_words(false);
-    let options = options.word_splitter(textwrap::WordSplitter::NoHyphenation);
-    textwrap::fill(text, options.initial_indent(first).subsequent_indent(others))
+/// Wraps a text to the terminal's width, without breaking any word.
+pub(crate) fn wrapped(text: &str, first_indent: &str, other_indent: &str) -> String {
+    let options = textwrap::Options::new(terminal::width().max(MIN_TEXT_WIDTH))
+        .break_words(false)
+        .word_splitter(textwrap::WordSplitter::NoHyphenation)
+        .initial_indent(first_indent)
+        .subsequent_indent(other_indent);
+    textwrap::fill(text, options)
 }
 
-fn report(id: &str, comparison: &Comparison, question: &Question<'_>, present: Release) -> Value {
-    let common = comparison.common();
-    let names =
-        |releases: &[Release]| Vec::from_iter(releases.iter().map(|release| release.name()));
-    let group = |group: &Group| {
-        let facts = group.outcome.facts().into_iter().flatten().map(|it| {
-            let mut fact = fact(it);
-            fact["by_luck"] = group.by_luck.contains(it).into();
-            fact
-        });
-        let lacks = match &group.outcome {
-            Outcome::NotApplicable(command) => Some(command),
-            Outcome::Ends(_) => None,
-        };
-        let mut own = group.outcome.facts().into_iter().flatten();
-        let is_affected = own.any(|fact| fact.is_harm() && !common.contains(fact));
+/// The output of `--json`: the releases grouped by outcome, the boundaries, and the upgrades that
+/// help the user's release.
+fn report(
+    scenario_id: &str,
+    comparison: &Comparison,
+    question: &Question<'_>,
+    user_release: Release,
+) -> Value {
+    let common_facts = comparison.common();
+    let is_common = |fact: &Fact| common_facts.contains(fact);
+    let groups = comparison.groups.iter().map(|group| group_json(group, is_common));
+    let boundaries = comparison.boundaries.iter().map(|boundary| {
         json!({
-            "releases": names(&group.releases),
-            "outcome": {
-                "applicable": lacks.is_none(),
-                "lacks": lacks,
-                "affected": is_affected,
-                "facts": Vec::from_iter(facts),
-            },
-        })
-    };
-    let boundaries = comparison.boundaries.iter().map(|it| {
-        json!({
-            "from": it.from.name(),
-            "to": it.to.name(),
-            "facts": Vec::from_iter(it.facts.iter().map(fact)),
-            "behaviors": behaviors(&it.behaviors, it.from, it.to),
-            "together": it.behaviors.are_together,
+            "from": boundary.from.name(),
+            "to": boundary.to.name(),
+            "facts": Vec::from_iter(boundary.facts.iter().map(fact)),
+            "behaviors": behaviors(&boundary.behaviors, boundary.from, boundary.to),
+            "together": boundary.behaviors.are_together,
         })
     });
     json!({
         "format": FORMAT,
-        "scenario": id,
-        "groups": Vec::from_iter(comparison.groups.iter().map(group)),
+        "scenario": scenario_id,
+        "groups": Vec::from_iter(groups),
         "boundaries": Vec::from_iter(boundaries),
-        "release": present.name(),
-        "upgrades": names(&comparison.upgrades(present)),
+        "release": user_release.name(),
+        "upgrades": release_names(&comparison.upgrades(user_release)),
         "question": question.text(Lang::En),
-        "advised": question.advised(present).map(Release::last_patch),
+        "advised": question.advised(user_release).map(Release::last_patch),
     })
 }
 
+/// A group of releases with the same outcome, as JSON. The group is "affected" if it has a harm
+/// that is not common to all releases.
+fn group_json(group: &Group, is_common: impl Fn(&Fact) -> bool) -> Value {
+    let mut facts = Vec::new();
+    let mut is_affected = false;
+    for outcome_fact in group.outcome.facts().into_iter().flatten() {
+        let mut entry = fact(outcome_fact);
+        entry["by_luck"] = group.by_luck.contains(outcome_fact).into();
+        facts.push(entry);
+        is_affected |= outcome_fact.is_harm() && !is_common(outcome_fact);
+    }
+
+    let unsupported_command = match &group.outcome {
+        Outcome::NotApplicable(command) => Some(command),
+        Outcome::Ends(_) => None,
+    };
+    json!({
+        "releases": release_names(&group.releases),
+        "outcome": {
+            "applicable": unsupported_command.is_none(),
+            "lacks": unsupported_command,
+            "affected": is_affected,
+            "facts": facts,
+        },
+    })
+}
+
+fn release_names(releases: &[Release]) -> Vec<&'static str> {
+    releases.iter().map(|release| release.name()).collect()
+}
+
+/// One fact of a run's outcome, as JSON.
 pub(crate) fn fact(fact: &Fact) -> Value {
-    let subject = (!fact.subject.is_empty()).then_some(&fact.subject);
-    let (kind, text) = (fact.aspect.name(), fact.text(Lang::En));
-    // Programs know `subject` as a table or a command, and as `null` for dead members.
-    let (subject, store) =
-        if fact.aspect == Aspect::DeadMembers { (None, subject) } else { (subject, None) };
-    let store = store.and_then(|id| id.parse::<u64>().ok());
-    json!({ "kind": kind, "subject": subject, "store": store, "text": text })
+    // The subject of dead members is a store's ID. It goes into `store`, because programs that read
+    // this JSON expect `subject` to be a table or a command, and `null` for dead members.
+    let (subject, store) = if fact.aspect == Aspect::DeadMembers {
+        (None, fact.subject.parse::<u64>().ok())
+    } else {
+        ((!fact.subject.is_empty()).then_some(&fact.subject), None)
+    };
+    let text = fact.text(Lang::En);
+    json!({ "kind": fact.aspect.name(), "subject": subject, "store": store, "text": text })
 }
 
 /// The deciding behaviors as JSON, under the names that run files have for them.
 pub(crate) fn behaviors(behaviors: &Behaviors, from: Release, to: Release) -> Value {
     let changes = behaviors.knobs.iter().zip(behaviors.changes(from, to, Lang::En));
-    let behavior = |(knob, text): (&sim::release::Knob, String)| {
+    let behavior_json = |(knob, text): (&sim::release::Knob, String)| {
         let pull_request = Behaviors::pull_request(*knob, from, to);
         json!({ "name": knob.field(), "pull_request": pull_request, "text": text })
     };
-    changes.map(behavior).collect()
+    changes.map(behavior_json).collect()
 }

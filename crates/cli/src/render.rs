@@ -1,4 +1,5 @@
-//! `regionscope render`: a run as a picture, slides, an animation, or a file for other tools.
+//! `regionscope render`: exports a run as a picture, slides, an animation, or a file for other
+//! tools. It renders either the scenario's *story* (a slide for each step), or a single moment.
 
 mod animation;
 mod raster;
@@ -72,10 +73,13 @@ enum Format {
     Shiviz,
 }
 
-/// How long a sequence is where nothing is said of it.
+/// The time that a sequence diagram covers if `--from` is not given.
 const STRETCH_MS: u64 = 120_000;
 
-/// Reads a time for clap. A bare number is milliseconds, which older scripts rely on.
+/// RegionScope's watermark begins within this many bytes of the start of an image.
+const WATERMARK_SEARCH_BYTES: usize = 1_000;
+
+/// Parses a time, for clap. A bare number is milliseconds, which older scripts rely on.
 fn moment(text: &str) -> Result<Millis, String> {
     match text.parse::<u64>() {
         Ok(ms) => source::moment(&format!("{ms}ms")),
@@ -83,30 +87,35 @@ fn moment(text: &str) -> Result<Millis, String> {
     }
 }
 
-/// Writes the steps of a story, or one moment of a run.
+/// Validates the options, and renders the steps of the story or one moment of the run.
 pub(crate) fn render(options: &Options) -> Result<Ending> {
     let is_image = matches!(options.format, Format::Png | Format::Gif);
     let is_for_terminal = options.out.is_none() && io::stdout().is_terminal();
     ensure!(!is_image || !is_for_terminal, "a terminal cannot show an image: add `--out FILE`");
     ensure!(options.step.is_none() || options.format == Format::Png, "--step is only for png");
     if let Some(out) = &options.out {
-        for (format, ending) in [(Format::Png, "png"), (Format::Gif, "gif"), (Format::Svg, "svg")] {
+        for (format, extension) in
+            [(Format::Png, "png"), (Format::Gif, "gif"), (Format::Svg, "svg")]
+        {
             ensure!(
-                format == options.format || !has_ending(out, ending),
-                "{} is a name for `--format {ending}`: change the name or the format",
+                format == options.format || !has_ending(out, extension),
+                "{} is a name for `--format {extension}`: change the name or the format",
                 out.display()
             );
         }
     }
+
     let saved = options.source.load()?;
     if !is_image {
         return render_moment(saved, options);
     }
 
-    // A saved run has commands of its own, which the steps of its scenario do not show.
-    let opening = Saved::opening(saved.scenario.clone()).record;
+    // An image shows the story, unless a time is given or the saved run has inputs of its own,
+    // which the steps of its scenario would not show.
+    let fresh_record = Saved::opening(saved.scenario.clone()).record;
+    let has_own_inputs = saved.record.inputs != fresh_record.inputs;
     let has_steps = saved.scenario.steps.iter().any(|step| !step.optional);
-    if has_steps && options.at.is_none() && saved.record.inputs == opening.inputs {
+    if has_steps && options.at.is_none() && !has_own_inputs {
         return render_story(saved, options);
     }
     ensure!(
@@ -116,8 +125,10 @@ pub(crate) fn render(options: &Options) -> Result<Ending> {
     render_moment(saved, options)
 }
 
+/// Renders the scenario's steps: as a GIF, as a folder with a PNG for each, or as one step's PNG.
 fn render_story(saved: Saved, options: &Options) -> Result<Ending> {
-    let (mut scenario, lang) = (saved.scenario, options.lang.lang());
+    let lang = options.lang.lang();
+    let mut scenario = saved.scenario;
     scenario.seed = saved.record.seed;
     if !soundness::check(&scenario)? {
         return Ok(Ending::NotAsExpected);
@@ -125,7 +136,9 @@ fn render_story(saved: Saved, options: &Options) -> Result<Ending> {
     if let Some(release) = options.tikv {
         scenario.releases = Releases::two(release, release);
     }
-    let (story, painter) = (Story::tell(&scenario), Painter::new(lang)?);
+
+    let story = Story::tell(&scenario);
+    let painter = Painter::new(lang)?;
     let out = options.out.as_deref();
     if options.format == Format::Gif {
         deliver(&animation::gif(&slides::animation(&story, lang), &painter)?, out)?;
@@ -134,43 +147,56 @@ fn render_story(saved: Saved, options: &Options) -> Result<Ending> {
 
     let png =
         |moment| raster::png(&painter.paint(&slides::slide(&story, moment, lang), PNG_WIDTH)?);
-    if let (Some(folder), None) = (out.filter(|out| !has_ending(out, "png")), options.step) {
+    let step_count = story.moments.len();
+    // A path that does not end in `.png` is a folder for all steps.
+    if let Some(folder) = out
+        && !has_ending(folder, "png")
+        && options.step.is_none()
+    {
         fs::create_dir_all(folder)
             .with_context(|| format!("cannot create {}", folder.display()))?;
-        let slide = |step: usize| folder.join(format!("{}-{step}.png", story.id));
-        for (moment, step) in story.moments.iter().zip(1..) {
-            deliver(&png(moment)?, Some(&slide(step)))?;
+        let slide_path = |number: usize| folder.join(format!("{}-{number}.png", story.id));
+        for (moment, number) in story.moments.iter().zip(1..) {
+            deliver(&png(moment)?, Some(&slide_path(number)))?;
         }
         // An earlier version of the story may have had more steps.
-        for path in (story.moments.len() + 1..).map(slide).take_while(|path| path.exists()) {
-            let name = path.display();
-            if is_own(&path) {
-                fs::remove_file(&path).with_context(|| format!("cannot remove {name}"))?;
-                terminal::print_note(&format!("Removed {name}: the story has no such step"));
-            } else {
-                terminal::print_note(&format!("warning: {name} is no step of the story"));
-            }
+        for path in (step_count + 1..).map(slide_path).take_while(|path| path.exists()) {
+            remove_stale_slide(&path)?;
         }
     } else {
-        let count = story.moments.len();
-        let moment = story.moments.get(options.step.unwrap_or(count).wrapping_sub(1));
-        deliver(&png(moment.with_context(|| format!("the steps are 1 to {count}"))?)?, out)?;
+        let number = options.step.unwrap_or(step_count);
+        let moment = number.checked_sub(1).and_then(|index| story.moments.get(index));
+        let moment = moment.with_context(|| format!("the steps are 1 to {step_count}"))?;
+        deliver(&png(moment)?, out)?;
     }
     Ok(Ending::AsExpected)
 }
 
-fn has_ending(path: &Path, ending: &str) -> bool {
-    path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case(ending))
+/// Removes the slide of a step that the story no longer has. If RegionScope did not make the file,
+/// this only prints a warning.
+fn remove_stale_slide(path: &Path) -> Result<()> {
+    let name = path.display();
+    if is_own(path) {
+        fs::remove_file(path).with_context(|| format!("cannot remove {name}"))?;
+        terminal::print_note(&format!("Removed {name}: the story has no such step"));
+    } else {
+        terminal::print_note(&format!("warning: {name} is no step of the story"));
+    }
+    Ok(())
 }
 
-/// Whether RegionScope made this file. Only an image has a mark that tells.
+fn has_ending(path: &Path, expected: &str) -> bool {
+    path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case(expected))
+}
+
+/// Whether the file has RegionScope's watermark, which only its PNG and GIF images get.
 fn is_own(path: &Path) -> bool {
-    let has_mark =
-        |old: Vec<u8>| old.windows(MARK.len()).take(1_000).any(|window| window == MARK.as_bytes());
-    fs::read(path).is_ok_and(has_mark)
+    let Ok(content) = fs::read(path) else { return false };
+    content.windows(MARK.len()).take(WATERMARK_SEARCH_BYTES).any(|bytes| bytes == MARK.as_bytes())
 }
 
-/// Writes to standard output, or to a file whose name it prints.
+/// Writes `content` to the file `out` and prints its name, or else to standard output. An existing
+/// file is replaced only if it is an image that RegionScope made.
 fn deliver(content: &[u8], out: Option<&Path>) -> Result<()> {
     let Some(path) = out else { return Ok(terminal::print_document(content)?) };
     if is_own(path) {
@@ -181,31 +207,38 @@ fn deliver(content: &[u8], out: Option<&Path>) -> Result<()> {
     Ok(writeln!(terminal::stdout(), "{}", path.display())?)
 }
 
+/// Plays the run in one cluster, until `--at` or its end, and exports it in the requested format.
 fn render_moment(saved: Saved, options: &Options) -> Result<Ending> {
     let lang = options.lang.lang();
     let playback = Playback::begin(source::only_in(saved, options.tikv), options.at)?;
     let mut projector = Projector::default();
     let mut views: Vec<ClusterView> = Vec::new();
     let Played { run, cut_short } = playback.finish(|run| {
-        // Only a trace has room for more than the last view.
+        // Only an ITF trace needs more than the last view.
         if !matches!(options.format, Format::Itf) {
             views.clear();
         }
         views.push(projector.project(&run.worlds()[0].cluster));
     });
-    let cluster = &run.worlds()[0].cluster;
-    let (events, names, until) = (cluster.events(), Names::of_cluster(cluster), run.now());
-    let release = run.worlds()[0].release.map_or_else(String::new, |of| format!(" · TiKV {of}"));
+
+    let simulated = &run.worlds()[0];
+    let events = simulated.cluster.events();
+    let names = Names::of_cluster(&simulated.cluster);
+    let until = run.now();
+    let release =
+        simulated.release.map_or_else(String::new, |release| format!(" · TiKV {release}"));
     let title = format!("{}{release}", run.scenario().title.get(lang));
     let view = views.last().context("a run has a beginning")?;
+
     let content = match options.format {
         Format::Svg => export(view, &title, lang).into_bytes(),
         Format::Png | Format::Gif => {
-            raster::png(&Painter::new(lang)?.paint(&export_slide(view, &title, lang), PNG_WIDTH)?)?
+            let pixels = Painter::new(lang)?.paint(&export_slide(view, &title, lang), PNG_WIDTH)?;
+            raster::png(&pixels)?
         }
         Format::Mermaid => {
-            let last = last_drawn(events).unwrap_or(until);
-            let from = options.from.unwrap_or(Millis(last.0.saturating_sub(STRETCH_MS)));
+            let Millis(last_event_ms) = last_drawn(events).unwrap_or(until);
+            let from = options.from.unwrap_or(Millis(last_event_ms.saturating_sub(STRETCH_MS)));
             ensure!(from <= until, "--from is after --at");
             run.scenario().named(mermaid(events, from, until, &names, lang)).into_bytes()
         }

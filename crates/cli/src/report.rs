@@ -1,5 +1,5 @@
-//! The final state of a cluster, as lines that `run` prints one below the other and `contrast` side
-//! by side.
+//! Reports the end of a run: the cluster's final state, and whether the scenario's `expect` lines
+//! hold. The state is a list of *facts*, which `run` prints for one cluster and `contrast` for two.
 
 use std::collections::BTreeSet;
 use std::io::{self, Write};
@@ -16,72 +16,95 @@ use crate::Ending;
 use crate::source::is_whole;
 use crate::terminal::{BAD, BOLD, GOOD};
 
-/// What is said of a cluster, and how that is: `unsafe recovery`, `Finished`.
+/// The name and the value of one line of the report, such as `unsafe recovery` and `Finished`.
 pub(crate) type Fact = (String, String);
 
-/// `TiKV 8.5.2`.
-pub(crate) fn name(world: &WorldSummary) -> String {
-    format!("TiKV {}", world.release.unwrap_or("with changed behavior"))
+/// The heading of a cluster, such as `TiKV 8.5.2`.
+pub(crate) fn name(summary: &WorldSummary) -> String {
+    format!("TiKV {}", summary.release.unwrap_or("with changed behavior"))
 }
 
-/// Prints how a world stands, a line a fact.
-pub(crate) fn print(world: &WorldSummary, out: &mut impl Write) -> io::Result<()> {
-    writeln!(out, "\n{BOLD}{}{BOLD:#}", name(world))?;
-    let facts = facts(world);
-    let widest = facts.iter().map(|(name, _)| name.chars().count()).max().unwrap_or(0);
-    facts.iter().try_for_each(|(name, value)| writeln!(out, "  {name:<widest$}  {value}"))
+/// Prints a cluster's heading, and a line for each of its facts.
+pub(crate) fn print(summary: &WorldSummary, out: &mut impl Write) -> io::Result<()> {
+    writeln!(out, "\n{BOLD}{}{BOLD:#}", name(summary))?;
+    let facts = facts(summary);
+    let name_width = facts.iter().map(|(name, _)| name.chars().count()).max().unwrap_or(0);
+    for (name, value) in &facts {
+        writeln!(out, "  {name:<name_width$}  {value}")?;
+    }
+    Ok(())
 }
 
-/// How a world stands, the most important first.
-pub(crate) fn facts(world: &WorldSummary) -> Vec<Fact> {
-    let fact = |name: &str, value: String| (name.to_owned(), value);
-    let leaderless = world.leaderless.iter().map(|(table, regions)| format!("{table} ({regions})"));
-    let leaderless: Vec<String> = leaderless.collect();
-    let leaderless =
-        (!leaderless.is_empty()).then(|| fact("Regions without leader", leaderless.join(", ")));
-    let mut facts = Vec::new();
-    if !world.pd.gives_timestamps {
-        let outage = "no timestamps from PD: reads and writes fail with ERROR 9001";
-        facts.push(fact("TiDB", outage.to_owned()));
-    }
-    if !world.pd.stopped.is_empty() {
-        facts.push(fact("stopped PD members", world.pd.stopped.join(", ")));
-    }
-    facts.extend(leaderless);
-    // A hibernated leader that has lost its majority still counts as a leader.
-    let mut others = world.unwritable.clone();
-    others.retain(|table| !world.leaderless.contains_key(table));
-    if world.pd.gives_timestamps && !others.is_empty() {
-        facts.push(fact("cannot be written", others.join(", ")));
-    }
-    if let count @ 1.. = world.split_brain.len() {
-        let regions = if count == 1 { "Region" } else { "Regions" };
+/// The facts about a cluster's state, the most important first.
+pub(crate) fn facts(summary: &WorldSummary) -> Vec<Fact> {
+    let mut facts = outage_facts(summary);
+
+    // Damage to the data.
+    let split_brain_count = summary.split_brain.len();
+    if split_brain_count > 0 {
+        let regions = if split_brain_count == 1 { "Region" } else { "Regions" };
         let cause = "replicas that were removed by force ran with their old data";
-        facts.push(fact("split brain", format!("{count} {regions} had two leaders: {cause}")));
+        let value = format!("{split_brain_count} {regions} had two leaders: {cause}");
+        facts.push(fact("split brain", value));
     }
-    for (harm, tables) in affected::harms(&world.affected_tables, usize::MAX, Lang::En) {
+    for (harm, tables) in affected::harms(&summary.affected_tables, usize::MAX, Lang::En) {
         facts.push(fact(harm, tables));
     }
-    let has_recovered = world.recovery.stage == RecoveryStage::Finished.name();
-    let has_lost = world.affected_tables.iter().any(|table| 0 < table.lost_writes);
-    // Where nobody has written, nothing shows what a recovery has cost.
-    if has_recovered && !has_lost && !world.clients.is_empty() {
+    // "No lost writes" means something only if a recovery has finished, and there were clients.
+    let has_recovered = summary.recovery.stage == RecoveryStage::Finished.name();
+    let has_lost_writes = summary.affected_tables.iter().any(|table| table.lost_writes > 0);
+    if has_recovered && !has_lost_writes && !summary.clients.is_empty() {
         facts.push(fact("lost writes", "none".to_owned()));
     }
-    facts.push(fact("unsafe recovery", world.recovery.stage.to_owned()));
-    facts.extend(world.tables.iter().map(|table| (table.name.clone(), replicas(table))));
-    facts.push(fact("dead peers", dead_peers(world)));
-    facts.push(fact("failed resolves", world.failed_resolves.to_string()));
-    if !world.clients.is_empty() {
-        facts.push(fact("clients", world.clients.clone()));
+
+    // The general state.
+    facts.push(fact("unsafe recovery", summary.recovery.stage.to_owned()));
+    facts.extend(summary.tables.iter().map(|table| (table.name.clone(), replicas(table))));
+    facts.push(fact("dead peers", dead_peers(summary)));
+    facts.push(fact("failed resolves", summary.failed_resolves.to_string()));
+    if !summary.clients.is_empty() {
+        facts.push(fact("clients", summary.clients.clone()));
     }
-    if let [first, rest @ ..] = world.invariants.broken.as_slice() {
+    if let [first, rest @ ..] = summary.invariants.broken.as_slice() {
         let more = if rest.is_empty() { String::new() } else { format!(" (+{})", rest.len()) };
         facts.push(fact("broken invariant", format!("{first}{more}: a defect of regionscope")));
     }
     facts
 }
 
+/// The facts about unavailable parts of the cluster: PD, Regions and tables.
+fn outage_facts(summary: &WorldSummary) -> Vec<Fact> {
+    let mut facts = Vec::new();
+    if !summary.pd.gives_timestamps {
+        let outage = "no timestamps from PD: reads and writes fail with ERROR 9001";
+        facts.push(fact("TiDB", outage.to_owned()));
+    }
+    if !summary.pd.stopped.is_empty() {
+        facts.push(fact("stopped PD members", summary.pd.stopped.join(", ")));
+    }
+
+    let leaderless: Vec<String> =
+        summary.leaderless.iter().map(|(table, regions)| format!("{table} ({regions})")).collect();
+    if !leaderless.is_empty() {
+        facts.push(fact("Regions without leader", leaderless.join(", ")));
+    }
+
+    // A table can be unwritable although all its Regions have leaders: a hibernated leader that has
+    // lost its majority still counts as one.
+    let mut unwritable = summary.unwritable.clone();
+    unwritable.retain(|table| !summary.leaderless.contains_key(table));
+    if summary.pd.gives_timestamps && !unwritable.is_empty() {
+        facts.push(fact("cannot be written", unwritable.join(", ")));
+    }
+    facts
+}
+
+fn fact(name: &str, value: String) -> Fact {
+    (name.to_owned(), value)
+}
+
+/// Describes a table's TiFlash replicas: their number, whether they are available, and any change
+/// of their number that is held back.
 fn replicas(table: &TableSummary) -> String {
     let count = table.replica_count;
     let replicas = if count == 1 { "replica" } else { "replicas" };
@@ -93,14 +116,14 @@ fn replicas(table: &TableSummary) -> String {
     } else {
         format!("NOT available, progress {progress:.2}")
     };
-    let held = table.held.map_or(String::new(), |to| format!("; change to {to} held back"));
+    let held = table.held.map_or(String::new(), |target| format!("; change to {target} held back"));
     format!("{count} TiFlash {replicas} {state}{held}")
 }
 
-/// How many there are, and where: a large cluster has thousands.
-fn dead_peers(world: &WorldSummary) -> String {
-    let dead = &world.dead_peers;
-    let stores: BTreeSet<u64> = dead.iter().map(|dead| dead.store).collect();
+/// The number of dead peers and their stores. They are not listed: a large cluster has thousands.
+fn dead_peers(summary: &WorldSummary) -> String {
+    let dead = &summary.dead_peers;
+    let stores: BTreeSet<u64> = dead.iter().map(|peer| peer.store).collect();
     let stores: Vec<String> = stores.iter().map(u64::to_string).collect();
     match stores.len() {
         0 => "none".to_owned(),
@@ -109,7 +132,7 @@ fn dead_peers(world: &WorldSummary) -> String {
     }
 }
 
-/// What a scenario expects of a world's release, and what came of it.
+/// A scenario's `expect` lines for one release, with their results.
 #[derive(Serialize)]
 pub(crate) struct Expected {
     release: &'static str,
@@ -117,6 +140,7 @@ pub(crate) struct Expected {
     checks: Vec<Checked>,
 }
 
+/// One expected condition, and whether it was met.
 #[derive(Serialize)]
 struct Checked {
     condition: String,
@@ -124,32 +148,36 @@ struct Checked {
 }
 
 impl Expected {
-    /// Of each world that the scenario says something of. Nothing where the run was not taken to
-    /// the scenario's end, or not as it is written: then nothing is expected.
+    /// The expectations for each cluster whose release has any. Empty unless the run has played the
+    /// unchanged scenario to its end, because only then do they apply.
     pub(crate) fn of(run: &Run) -> Vec<Expected> {
-        let worlds = 0..if is_whole(run) { run.worlds().len() } else { 0 };
-        let expected = worlds.filter_map(|world| run.expectation(world));
-        expected
-            .map(|(expected, met)| Expected {
-                release: expected.release.name(),
-                text: expected.text.get(Lang::En).to_owned(),
-                checks: expected
-                    .checks
-                    .iter()
-                    .zip(met)
-                    .map(|(check, met)| Checked { condition: check.to_string(), as_expected: met })
-                    .collect(),
-            })
-            .collect()
+        if !is_whole(run) {
+            return Vec::new();
+        }
+        let mut all = Vec::new();
+        for cluster_index in 0..run.worlds().len() {
+            let Some((expectation, results)) = run.expectation(cluster_index) else { continue };
+            let checks = expectation
+                .checks
+                .iter()
+                .zip(results)
+                .map(|(check, as_expected)| Checked { condition: check.to_string(), as_expected });
+            all.push(Expected {
+                release: expectation.release.name(),
+                text: expectation.text.get(Lang::En).to_owned(),
+                checks: checks.collect(),
+            });
+        }
+        all
     }
 
-    /// Whether everything came as expected.
+    /// The command's result: as expected only if every condition was met.
     pub(crate) fn ending(all: &[Expected]) -> Ending {
         let mut checks = all.iter().flat_map(|expected| &expected.checks);
         Ending::of(checks.all(|check| check.as_expected))
     }
 
-    /// Prints all of them; or why there are none.
+    /// Prints each expectation with its results, or a note that they did not apply to this run.
     pub(crate) fn print(all: &[Expected], run: &Run, out: &mut impl Write) -> io::Result<()> {
         let scenario = run.scenario();
         if !is_whole(run) && !scenario.expectations.is_empty() {
@@ -159,12 +187,14 @@ impl Expected {
                 "\nWhat the scenario expects was not checked: that applies at its end, {end}."
             )?;
         }
+
         for Expected { release, text, checks } in all {
             writeln!(out, "\n{BOLD}Expected of {release}{BOLD:#}  {text}")?;
             for Checked { condition, as_expected } in checks {
-                match as_expected {
-                    true => writeln!(out, "  {GOOD}as expected{GOOD:#}      {condition}")?,
-                    false => writeln!(out, "  {BAD}NOT as expected{BAD:#}  {condition}")?,
+                if *as_expected {
+                    writeln!(out, "  {GOOD}as expected{GOOD:#}      {condition}")?;
+                } else {
+                    writeln!(out, "  {BAD}NOT as expected{BAD:#}  {condition}")?;
                 }
             }
         }

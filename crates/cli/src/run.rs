@@ -1,5 +1,5 @@
-//! `regionscope run`: plays a scenario in one release, and prints each command with its answer, and
-//! the cluster's final state.
+//! `regionscope run`: plays a scenario in one release, and prints each *exchange* (a command with
+//! its answer) and the cluster's final state.
 
 use std::io::{self, Write};
 
@@ -63,6 +63,7 @@ enum Level {
     Fatal,
 }
 
+/// The output of `--json`.
 #[derive(Serialize)]
 struct Report<'a> {
     scenario: &'a str,
@@ -74,12 +75,14 @@ struct Report<'a> {
     failures: &'a [String],
 }
 
+/// Plays the scenario, and prints the transcript, the final state, the expectations and failures.
 pub(crate) fn run(options: &Options) -> Result<Ending> {
     let release = options.tikv.as_ref().map(|(release, _)| *release);
     let mut playback = Playback::begin(options.source.load_in(release)?, options.until)?;
     let transcript = Transcript::of(&mut playback.run);
     let Played { run, cut_short } = playback.finish(|_| {});
-    let world = WorldSummary::of(&run.worlds()[0].cluster, run.worlds()[0].release);
+    let simulated = &run.worlds()[0];
+    let summary = WorldSummary::of(&simulated.cluster, simulated.release);
     let expected = Expected::of(&run);
     let commands = transcript.take();
 
@@ -87,8 +90,9 @@ pub(crate) fn run(options: &Options) -> Result<Ending> {
     if options.strict {
         failures.extend(substitutions(&run, options));
         failures.extend(other_cluster_names(run.scenario()));
-        let broken = world.invariants.broken.first();
-        failures.extend(broken.map(|broken| format!("broken invariant: {broken}")));
+        if let Some(violation) = summary.invariants.broken.first() {
+            failures.push(format!("broken invariant: {violation}"));
+        }
         let is_checked =
             !expected.is_empty() || commands.iter().any(|exchange| !exchange.checks.is_empty());
         if has_checks(&run) && !is_checked {
@@ -98,20 +102,25 @@ pub(crate) fn run(options: &Options) -> Result<Ending> {
 
     let mut out = terminal::stdout();
     if options.json {
-        let (scenario, seed) = (run.scenario().id.as_str(), run.seed());
-        let report =
-            Report { scenario, seed, commands, world, expected: &expected, failures: &failures };
+        let report = Report {
+            scenario: &run.scenario().id,
+            seed: run.seed(),
+            commands,
+            world: summary,
+            expected: &expected,
+            failures: &failures,
+        };
         serde_json::to_writer_pretty(&mut out, &report)?;
         writeln!(out)?;
     } else {
         print_events(&mut out, &run, commands, options)?;
-        report::print(&world, &mut out)?;
+        report::print(&summary, &mut out)?;
         Expected::print(&expected, &run, &mut out)?;
         if !failures.is_empty() {
             writeln!(out, "\n{BAD}Failed{BAD:#}\n  {}", failures.join("\n  "))?;
         }
         if options.metrics {
-            let text = tool_output::metrics::text(&run.worlds()[0].cluster, None, Lang::En);
+            let text = tool_output::metrics::text(&simulated.cluster, None, Lang::En);
             writeln!(out, "\n{}", text.unwrap_or_default())?;
         }
     }
@@ -122,22 +131,25 @@ pub(crate) fn run(options: &Options) -> Result<Ending> {
     {
         terminal::print_note(&warning);
     }
-    let failed = (!failures.is_empty()).then_some(Ending::NotAsExpected);
-    Ok(cut_short.or(failed).unwrap_or(Expected::ending(&expected)))
+    Ok(match cut_short {
+        Some(reason) => reason,
+        None if !failures.is_empty() => Ending::NotAsExpected,
+        None => Expected::ending(&expected),
+    })
 }
 
-/// A sentence for each TiUP command that names another cluster than the first one does.
+/// A failure for each TiUP command that names a different cluster than the scenario's first did.
 pub(crate) fn other_cluster_names(scenario: &scenario::Scenario) -> Vec<String> {
     let first = scenario.cluster_name.as_deref().unwrap_or_default();
-    let names = scenario.other_cluster_names().into_iter();
-    names
-        .map(|(line, name)| {
-            format!("line {line}: the cluster is called {first} before, not {name}")
-        })
-        .collect()
+    let mut failures = Vec::new();
+    for (line, name) in scenario.other_cluster_names() {
+        failures.push(format!("line {line}: the cluster is called {first} before, not {name}"));
+    }
+    failures
 }
 
-/// The checks that were not met and, if `strict`, the requests that failed unexpectedly.
+/// A message for each check that was not met and, if `strict`, for each request that failed
+/// unexpectedly.
 pub(crate) fn failed_lines(commands: &[Exchange], strict: bool) -> Vec<String> {
     let mut failures = Vec::new();
     for exchange @ Exchange { command, answer, checks, origin, .. } in commands {
@@ -149,43 +161,49 @@ pub(crate) fn failed_lines(commands: &[Exchange], strict: bool) -> Vec<String> {
             });
         }
         let unmet = checks.iter().filter(|check| !check.as_expected);
-        failures.extend(unmet.map(|unmet| format!("line {}: {}", unmet.line, unmet.check)));
+        failures.extend(unmet.map(|result| format!("line {}: {}", result.line, result.check)));
     }
     failures
 }
 
-/// A failure for each unknown release in whose place this run has simulated another.
+/// A failure for each release that RegionScope does not know, and for which this run has simulated
+/// a known one instead.
 fn substitutions(run: &Run, options: &Options) -> Vec<String> {
     let failure =
         |name: &str| format!("{name} is not known here, so this run proves nothing of it");
     let mut failures = Vec::new();
-    if let Some((_, name)) = options.tikv.as_ref().filter(|(_, name)| is_unknown_release(name)) {
+    if let Some((_, name)) = &options.tikv
+        && is_unknown_release(name)
+    {
         failures.push(failure(name));
     }
+
+    // A release in the file matters only if a step upgrades to it, or the run began in it.
     let scenario = run.scenario();
-    for (number, name) in &scenario.unknown_releases {
-        let mut lines = scenario.steps.iter().flat_map(|step| &step.lines);
-        let is_upgrade = lines.any(|line| line.number == *number);
-        let is_first =
-            options.tikv.is_none() && Release::from_name(name) == run.record().worlds[0].0;
-        if is_upgrade || is_first {
-            failures.push(format!("line {number}: {}", failure(name)));
+    let initial_release = run.record().worlds[0].release;
+    for (line_number, name) in &scenario.unknown_releases {
+        let mut step_lines = scenario.steps.iter().flat_map(|step| &step.lines);
+        let is_upgrade = step_lines.any(|line| line.number == *line_number);
+        let is_initial = options.tikv.is_none() && Release::from_name(name) == initial_release;
+        if is_upgrade || is_initial {
+            failures.push(format!("line {line_number}: {}", failure(name)));
         }
     }
     failures
 }
 
-/// Reads a release for clap, and keeps the name that was asked for.
+/// Parses a release for clap, and keeps the name as it was typed.
 fn named_release(name: &str) -> Result<(Release, String), String> {
     Ok((source::release(name)?, name.to_owned()))
 }
 
+/// Whether the run's scenario has any `expect` or `check` line.
 fn has_checks(run: &Run) -> bool {
     let mut lines = run.scenario().steps.iter().flat_map(|step| &step.lines);
     !run.scenario().expectations.is_empty() || lines.any(|line| !line.checks.is_empty())
 }
 
-/// Prints the commands and their answers, interleaved with the log lines that were asked for.
+/// Prints the commands with their answers and the requested log lines, in the order of time.
 fn print_events(
     out: &mut impl Write,
     run: &Run,
@@ -195,17 +213,19 @@ fn print_events(
     let cluster = &run.worlds()[0].cluster;
     let knobs = cluster.knobs();
     let mut exchanges = exchanges.into_iter().peekable();
-    let mut step = None;
+    let mut last_step = None;
     let events = if options.wants_log() { cluster.events() } else { &[] };
     for event in events {
-        while let Some(exchange) = exchanges.next_if(|typed| typed.at_ms <= event.at.0) {
-            exchange.print(out, run, &mut step)?;
+        // The commands up to the time of an event come before its log lines.
+        let Millis(event_ms) = event.at;
+        while let Some(exchange) = exchanges.next_if(|exchange| exchange.at_ms <= event_ms) {
+            exchange.print(out, run, &mut last_step)?;
         }
         for line in log::lines(event, &knobs).into_iter().filter(|line| options.wants(line)) {
             print_line(out, &line.by_clock_of(cluster))?;
         }
     }
-    exchanges.try_for_each(|exchange| exchange.print(out, run, &mut step))
+    exchanges.try_for_each(|exchange| exchange.print(out, run, &mut last_step))
 }
 
 impl Options {
@@ -213,17 +233,19 @@ impl Options {
         self.log || !self.log_of.is_empty() || self.log_level.is_some()
     }
 
+    /// Whether a log line passes the filters `--log-level` and `--log-of`.
     fn wants(&self, line: &LogLine) -> bool {
-        let least = match self.log_level {
+        let min_level = match self.log_level {
             None | Some(Level::Info) => log::Level::Info,
             Some(Level::Warn) => log::Level::Warn,
             Some(Level::Error) => log::Level::Error,
             Some(Level::Fatal) => log::Level::Fatal,
         };
-        least <= line.level && (self.log_of.is_empty() || self.log_of.contains(&line.file))
+        line.level >= min_level && (self.log_of.is_empty() || self.log_of.contains(&line.file))
     }
 }
 
+/// Prints a log line after the name of its log file, in the color of its level.
 fn print_line(out: &mut impl Write, line: &LogLine) -> io::Result<()> {
     let file = line.file.to_string();
     match line.level {
@@ -233,7 +255,7 @@ fn print_line(out: &mut impl Write, line: &LogLine) -> io::Result<()> {
     }
 }
 
-/// Reads `502`, `pd` or `tidb` for clap.
+/// Parses the owner of a log, for clap: a store's ID, `pd` or `tidb`.
 fn log_file(name: &str) -> Result<LogFile, String> {
     match name {
         "pd" => Ok(LogFile::Pd),

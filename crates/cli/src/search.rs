@@ -1,5 +1,6 @@
-//! `regionscope search`: tries sequences on a cluster until two releases end differently, or until
-//! one loses availability or writes.
+//! `regionscope search`: tries random sequences of commands on a cluster, to find those after which
+//! two releases end differently, or one loses availability or writes. Each such sequence is a
+//! *finding*, and is saved as a scenario file.
 
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
@@ -22,8 +23,10 @@ use crate::releases::{self, wrapped};
 use crate::terminal::{self, BOLD};
 use crate::{Ending, help, input, output, source};
 
-/// The time of a search that has no other limit.
+/// The time limit of a search if neither `--time` nor `--tries` is given.
 const USUAL_TIME_MS: u64 = 30 * SECOND;
+
+const BYTE_ORDER_MARK: char = '\u{feff}';
 
 /// The cluster, the releases and the limits.
 #[derive(Args)]
@@ -56,65 +59,35 @@ pub(crate) struct Options {
     json: bool,
 }
 
-/// Reads a time for clap. A bare number is seconds.
+/// Parses a time limit, for clap. A bare number is seconds.
 fn time(text: &str) -> Result<Millis, String> {
     let is_bare = !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
-    let time = source::moment(&if is_bare { format!("{text}s") } else { text.to_owned() })?;
+    let with_unit = if is_bare { format!("{text}s") } else { text.to_owned() };
+    let time = source::moment(&with_unit)?;
     if time == Millis::ZERO { Err("a search needs some time".to_owned()) } else { Ok(time) }
 }
 
-/// Reads a number of tries for clap.
+/// Parses a number of tries, for clap.
 fn tries(text: &str) -> Result<u64, &'static str> {
     text.parse().ok().filter(|tries| 0 < *tries).ok_or("give a whole number, at least 1")
 }
 
-/// Searches until a limit or Ctrl-C, and prints what there is by then.
+/// Searches until a limit or Ctrl-C, and then prints and saves the findings.
 pub(crate) fn search(options: &Options) -> Result<Ending> {
-    let (cluster, state) = load(&options.cluster)?;
+    let (cluster, prelude) = load(&options.cluster)?;
+    // Two releases are compared. A single one is searched for the failures that harm it.
     let goal = match (options.a, options.b, cluster.releases.pair()) {
         (Some(a), Some(b), _) | (None, None, Some([a, b])) => Goal::Difference(a, b),
         (None, Some(b), _) => Goal::Difference(cluster.releases[0], b),
         (a, None, _) => Goal::Damage(a.unwrap_or(cluster.releases[0])),
     };
-    let (regions, stores) = (cluster.setup.regions.len(), cluster.setup.stores.len());
-    if cluster.setup.tables.is_empty() {
-        terminal::print_note("The cluster has no table, so no table can be harmed");
-    }
-    let search = match state {
-        Some(commands) => Search::reduced(cluster, commands, goal, options.seed),
-        None => Search::new(cluster, goal, options.seed),
-    };
-    let mut search =
-        search.map_err(scenario::Problem::Setup).context("the cluster cannot be simulated")?;
-    if let Some(kinds) = search.kinds() {
-        terminal::print_note(&format!(
-            "The cluster is reduced to its distinct kinds of Region: {kinds} of {regions} Regions, \
-             on all {stores} stores. A kind is a set of roles, engines and zones. Empty Regions \
-             fill the gaps, and PD does not balance Regions"
-        ));
-    }
-    let before = Fact::texts(search.harms_before(), Lang::En);
-    if !before.is_empty() {
-        terminal::print_note(&format!("Without any further failure: {}", before.join("; ")));
-    }
-    let folder = options.out.clone().or((!options.json).then(PathBuf::new));
+    let mut search = prepare_search(cluster, prelude, goal, options.seed)?;
     if let Some(folder) = &options.out {
         std::fs::create_dir_all(folder)
             .with_context(|| format!("cannot make {}", folder.display()))?;
     }
 
-    let mut cores = Cores::begin();
-    let usual = options.tries.is_none().then_some(USUAL_TIME_MS);
-    cores.limit_ms = options.time.map(|time| time.0).or(usual);
-    // The first Ctrl-C ends the search, and a second one the program.
-    let sigint = signal_hook::consts::SIGINT;
-    signal_hook::flag::register_conditional_default(sigint, Arc::clone(&cores.is_interrupted))?;
-    signal_hook::flag::register(sigint, Arc::clone(&cores.is_interrupted))?;
-    let most = options.tries.unwrap_or(u64::MAX);
-    while search.tries() < most && !cores.is_over() {
-        search.round(most, &cores);
-    }
-    drop(cores);
+    run_until_limit(&mut search, options)?;
 
     // The findings are printed first, so that a folder that cannot be written does not lose them.
     let mut out = terminal::stdout();
@@ -125,34 +98,106 @@ pub(crate) fn search(options: &Options) -> Result<Ending> {
         print(&mut out, &search, goal)?;
     }
     out.flush()?;
-    if let Some(folder) = folder {
-        search.found().iter().try_for_each(|finding| write(finding, &folder))?;
+
+    // Without `--out`, the files go into the current folder, and `--json` writes none.
+    if options.out.is_some() || !options.json {
+        let folder = options.out.clone().unwrap_or_default();
+        for finding in search.found() {
+            write(finding, &folder)?;
+        }
     }
     Ok(Ending::of(search.found().is_empty()))
 }
 
-/// The cluster to search. A real one comes with the commands that complete its state.
-fn load(names: &[String]) -> Result<(Scenario, Option<Vec<Command>>)> {
-    let is_real = |name: &String| {
-        let is_scenario = |text: String| {
-            let mut lines = text.lines().map(|line| line.trim_start_matches('\u{feff}').trim());
-            lines.any(|line| line.starts_with("scenario "))
-        };
-        let path = Path::new(name);
-        let is_other_file =
-            || !name.ends_with(".scn") && !source::file_text(name).is_ok_and(is_scenario);
-        library::text(name).is_none() && (path.is_dir() || path.is_file() && is_other_file())
+/// Sets up the search, and prints notes on what limits it. A real cluster has a `prelude`, the
+/// commands that bring it into its state, and is reduced to fewer Regions.
+fn prepare_search(
+    cluster: Scenario,
+    prelude: Option<Vec<Command>>,
+    goal: Goal,
+    seed: u64,
+) -> Result<Search> {
+    let regions = cluster.setup.regions.len();
+    let stores = cluster.setup.stores.len();
+    if cluster.setup.tables.is_empty() {
+        terminal::print_note("The cluster has no table, so no table can be harmed");
+    }
+
+    let search = match prelude {
+        Some(commands) => Search::reduced(cluster, commands, goal, seed),
+        None => Search::new(cluster, goal, seed),
     };
+    let search =
+        search.map_err(scenario::Problem::Setup).context("the cluster cannot be simulated")?;
+
+    if let Some(kinds) = search.kinds() {
+        terminal::print_note(&format!(
+            "The cluster is reduced to its distinct kinds of Region: {kinds} of {regions} Regions, \
+             on all {stores} stores. A kind is a set of roles, engines and zones. Empty Regions \
+             fill the gaps, and PD does not balance Regions"
+        ));
+    }
+    let harms = Fact::texts(search.harms_before(), Lang::En);
+    if !harms.is_empty() {
+        terminal::print_note(&format!("Without any further failure: {}", harms.join("; ")));
+    }
+    Ok(search)
+}
+
+/// Runs the search on all cores until its time or its tries are used up, or Ctrl-C is pressed.
+fn run_until_limit(search: &mut Search, options: &Options) -> io::Result<()> {
+    let mut host = Cores::begin();
+    host.limit_ms = match (options.time, options.tries) {
+        (Some(Millis(time_ms)), _) => Some(time_ms),
+        (None, Some(_)) => None,
+        (None, None) => Some(USUAL_TIME_MS),
+    };
+
+    // The first Ctrl-C ends the search, and a second one the program.
+    let sigint = signal_hook::consts::SIGINT;
+    signal_hook::flag::register_conditional_default(sigint, Arc::clone(&host.is_interrupted))?;
+    signal_hook::flag::register(sigint, Arc::clone(&host.is_interrupted))?;
+
+    let max_tries = options.tries.unwrap_or(u64::MAX);
+    while search.tries() < max_tries && !host.is_over() {
+        search.round(max_tries, &host);
+    }
+    Ok(())
+}
+
+/// Loads the cluster to search, from one scenario or from the files of a real cluster. Only a real
+/// cluster comes with commands, which bring the simulation into its state.
+fn load(names: &[String]) -> Result<(Scenario, Option<Vec<Command>>)> {
     match names {
-        [name] if !is_real(name) => Ok((source::open(name)?.saved.scenario, None)),
-        _ if !names.iter().any(is_real) => bail!("a search takes one scenario at a time"),
+        [name] if !is_real_cluster_input(name) => Ok((source::open(name)?.saved.scenario, None)),
+        _ if !names.iter().any(|name| is_real_cluster_input(name)) => {
+            bail!("a search takes one scenario at a time")
+        }
         _ => real_cluster(&Vec::from_iter(names.iter().map(PathBuf::from))),
     }
 }
 
+/// Whether an argument names data of a real cluster: a folder, or a file that is not a scenario.
+fn is_real_cluster_input(name: &str) -> bool {
+    if library::text(name).is_some() {
+        return false;
+    }
+    let has_scenario_line = |text: String| {
+        let mut lines = text.lines().map(|line| line.trim_start_matches(BYTE_ORDER_MARK).trim());
+        lines.any(|line| line.starts_with("scenario "))
+    };
+    let is_scenario =
+        || name.ends_with(".scn") || source::file_text(name).is_ok_and(has_scenario_line);
+    let path = Path::new(name);
+    path.is_dir() || (path.is_file() && !is_scenario())
+}
+
+/// Reads a real cluster's files. Returns a scenario with its stores and Regions, and the commands
+/// that bring the simulation into its state.
 fn real_cluster(files: &[PathBuf]) -> Result<(Scenario, Option<Vec<Command>>)> {
     let (snapshot, unread) = input::read(Reader::default(), files, None)?;
     ensure!(unread.is_empty(), "cannot read {}", unread.join("\n"));
+
     let report = Report::of(&snapshot, &diagnosis::Options::default());
     let (setup, commands) = real_cluster::start(&report).context(
         "a search needs a scenario, or all stores and all Regions of a cluster without keyspaces. \
@@ -162,16 +207,20 @@ fn real_cluster(files: &[PathBuf]) -> Result<(Scenario, Option<Vec<Command>>)> {
     Ok((Scenario::of_setup("cluster", setup, Releases::one(release)), Some(commands)))
 }
 
-/// Writes a finding under the first name that is free, or that has this very finding already.
+/// Writes a finding as a scenario file, and appends a number to its name if that is taken. A file
+/// that already has the same content is reused.
 fn write(finding: &Finding, folder: &Path) -> Result<()> {
     let id = &finding.scenario.id;
     let content = format!("# Found by regionscope search\n{}", finding.scenario);
     let is_same = |path: &Path| std::fs::read_to_string(path).is_ok_and(|old| old == content);
-    let (mut path, mut number) = (folder.join(format!("{id}.scn")), 1);
+
+    let mut path = folder.join(format!("{id}.scn"));
+    let mut number = 1;
     while path.symlink_metadata().is_ok() && !is_same(&path) {
         number += 1;
         path = folder.join(format!("{id}-{number}.scn"));
     }
+
     if !is_same(&path) {
         output::create(&path, |file| file.write_all(content.as_bytes()))?;
     }
@@ -179,50 +228,55 @@ fn write(finding: &Finding, folder: &Path) -> Result<()> {
     Ok(())
 }
 
+/// Prints each finding with its cause and its commands, and then a summary of the search.
 fn print(out: &mut impl Write, search: &Search, goal: Goal) -> io::Result<()> {
     for (number, finding) in (1..).zip(search.found()) {
         let title = format!("{number}. {}", finding.scenario.opening.en);
         writeln!(out, "{BOLD}{}{BOLD:#}", wrapped(&title, "", "   "))?;
-        match finding.spared {
-            Some(it) => releases::print_behaviors(out, &finding.behaviors, finding.release, it)?,
-            None => {
-                writeln!(out, "    The fewest failures that were found: {}", finding.failures())?
-            }
+        if let Some(unaffected) = finding.spared {
+            releases::print_behaviors(out, &finding.behaviors, finding.release, unaffected)?;
+        } else {
+            writeln!(out, "    The fewest failures that were found: {}", finding.failures())?;
         }
         writeln!(out)?;
-        finding.actions.iter().try_for_each(|action| writeln!(out, "        {action}"))?;
+        for action in &finding.actions {
+            writeln!(out, "        {action}")?;
+        }
         writeln!(out)?;
     }
+
     let tries = search.tries();
-    let what = match goal {
+    let label = match goal {
         Goal::Difference(a, b) => format!("{a} against {b}"),
         Goal::Damage(release) => release.to_string(),
     };
     match search.found().len() {
         0 if matches!(goal, Goal::Difference(a, b) if a.knobs() == b.knobs()) => writeln!(
             out,
-            "{what}: nothing in {tries} tries. RegionScope simulates both with the same behaviors, \
-             so it cannot tell how they differ."
+            "{label}: nothing in {tries} tries. RegionScope simulates both with the same \
+             behaviors, so it cannot tell how they differ."
         ),
         0 => {
-            writeln!(out, "{what}: nothing in {tries} tries. More tries may still find something.")
+            writeln!(out, "{label}: nothing in {tries} tries. More tries may still find something.")
         }
-        count => writeln!(out, "{what}: {count} found in {tries} tries."),
+        count => writeln!(out, "{label}: {count} found in {tries} tries."),
     }
 }
 
+/// The output of `--json`.
 fn report(search: &Search, goal: Goal, seed: u64) -> Value {
-    let found = search.found().iter().map(|it| {
-        let spared = it.spared.unwrap_or(it.release);
+    let findings = search.found().iter().map(|finding| {
+        // If only one release was searched, the behaviors are described for that one alone.
+        let other_release = finding.spared.unwrap_or(finding.release);
         json!({
-            "fact": releases::fact(&it.fact),
-            "release": it.release.name(),
-            "spared": it.spared.map(Release::name),
-            "behaviors": releases::behaviors(&it.behaviors, it.release, spared),
-            "together": it.behaviors.are_together,
-            "failures": it.failures(),
-            "try": it.found_in,
-            "scenario": it.scenario.to_string(),
+            "fact": releases::fact(&finding.fact),
+            "release": finding.release.name(),
+            "spared": finding.spared.map(Release::name),
+            "behaviors": releases::behaviors(&finding.behaviors, finding.release, other_release),
+            "together": finding.behaviors.are_together,
+            "failures": finding.failures(),
+            "try": finding.found_in,
+            "scenario": finding.scenario.to_string(),
         })
     });
     let searched = match goal {
@@ -234,6 +288,6 @@ fn report(search: &Search, goal: Goal, seed: u64) -> Value {
         "releases": searched,
         "seed": seed,
         "tries": search.tries(),
-        "found": Vec::from_iter(found),
+        "found": Vec::from_iter(findings),
     })
 }

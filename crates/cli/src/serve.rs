@@ -1,4 +1,4 @@
-//! `regionscope serve`: the whole site from memory, for this machine or for a room.
+//! `regionscope serve`: serves the whole site from memory, to this machine or to a local network.
 
 use std::io::Write as _;
 use std::ops::RangeInclusive;
@@ -36,12 +36,14 @@ pub(crate) fn serve(options: &Options) -> Result<Ending> {
     let listener = server::listen(options.host.trim_matches(['[', ']']), ports.clone())
         .with_context(|| format!("cannot listen on {}, port {}", options.host, ports.start()))?;
     let address = listener.local_addr()?;
+
     let site = site::OnDemand::of(bundle)?;
     let server = Server::start(listener, move |request| {
         let response = server::respond(request, |path| site.file(path));
-        // Compression pays only on a network.
+        // Compression is worth its time only over a network.
         if address.ip().is_loopback() { response } else { response.compressed_for(request) }
     })?;
+
     let url = server.url();
     let mut out = terminal::stdout();
     writeln!(out, "RegionScope is at {url}")?;
@@ -55,6 +57,8 @@ pub(crate) fn serve(options: &Options) -> Result<Ending> {
     {
         terminal::print_note(&format!("cannot open a browser: {error}"));
     }
+
+    // The server runs in its own threads.
     loop {
         thread::park();
     }

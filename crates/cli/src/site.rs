@@ -1,4 +1,4 @@
-//! `regionscope site`: the whole site as a folder for any static web host.
+//! `regionscope site`: writes the whole site into a folder, for any static web host.
 
 use std::io::Write as _;
 use std::path::PathBuf;
@@ -29,6 +29,8 @@ pub(crate) fn site(options: &Options) -> Result<Ending> {
     Ok(Ending::AsExpected)
 }
 
+/// Validates the site's public address, for clap: an HTTP or HTTPS URL without a query, a fragment
+/// or characters that HTML would need to escape.
 fn address(text: &str) -> Result<String> {
     let rest = text.strip_prefix("https://").or(text.strip_prefix("http://")).unwrap_or_default();
     let is_plain = !rest.is_empty() && !rest.contains([' ', '"', '<', '>', '&', '?', '#']);

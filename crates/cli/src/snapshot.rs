@@ -1,6 +1,8 @@
-//! `regionscope snapshot`, and the download behind `--pd`. Whoever has to approve it finds every
-//! request in [`HEALTH`], [`STORES`], [`OPTIONAL`], [`EVICT_LEADER`] and [`REGIONS`]: all are GET,
-//! and change nothing.
+//! `regionscope snapshot`: saves the responses of a real PD in a folder. `diagnose` and `plan` use
+//! the same [`Download`] for `--pd`.
+//!
+//! For a security review: every request is listed in [`HEALTH`], [`STORES`], [`OPTIONAL`],
+//! [`EVICT_LEADER`] and [`REGIONS`]. All are GET, and change nothing.
 
 use std::collections::VecDeque;
 use std::fs::{self, File};
@@ -16,19 +18,20 @@ use serde::Deserialize;
 use crate::pd::{Connection, Patience, Pd};
 use crate::{Ending, output, terminal};
 
-/// The file that an answer is saved in, and the path that is asked for.
+/// The name of the file that a response is saved in, and the path that is requested.
 type Request = (&'static str, &'static str);
 
-/// PD's own members. It is asked first, because from 8.5.5 PD answers it without a leader.
+/// The health of PD's members. It is requested first, because from 8.5.5 on, PD answers it even
+/// without a leader.
 const HEALTH: Request = ("health.json", "/pd/api/v1/health");
 
 /// Up, Offline and Tombstone; PD leaves Tombstones out unless it is asked for them.
 const STORES: Request = ("store.json", "/pd/api/v1/stores?state=0&state=1&state=2");
 
-/// The answers that a report can do without. PD refuses the rules where placement rules are off,
+/// The responses that a report can do without. PD refuses the rules if placement rules are off,
 /// and older releases do not know all of these paths.
 const OPTIONAL: [Request; 10] = [
-    // Only an empty list shows that there are none.
+    // Only an empty list shows that there are no Tombstones.
     ("tombstone.json", "/pd/api/v1/stores?state=2"),
     ("members.json", "/pd/api/v1/members"),
     ("placement-rules.json", "/pd/api/v1/config/rules"),
@@ -44,12 +47,12 @@ const OPTIONAL: [Request; 10] = [
 
 const SCHEDULERS: &str = "schedulers.json";
 
-/// Asked only if [`SCHEDULERS`] lists this scheduler.
+/// Requested only if the response in [`SCHEDULERS`] lists this scheduler.
 const EVICT_LEADER: Request =
     ("evict-leader.json", "/pd/api/v1/scheduler-config/evict-leader-scheduler/list");
 
-/// The Regions, a thousand at a time, so that PD never has to put all of them into one answer. The
-/// key at which a page begins is added.
+/// The Regions, in pages of a thousand, so that PD never has to put all of them into one response.
+/// The start key of the page is appended to the path.
 const REGIONS: Request = ("region.json", "/pd/api/v1/regions/key?limit=1000&key=");
 
 /// Whose, and where to.
@@ -62,48 +65,57 @@ pub(crate) struct Options {
     folder: PathBuf,
 }
 
-/// PD's answers.
+/// The responses that PD has given.
 #[derive(Default)]
 pub(crate) struct Download {
-    /// Each with the name of its file.
+    /// The name of the file and the body of each response.
     pub(crate) files: Vec<(&'static str, Box<dyn Read>)>,
-    /// A line about each request.
+    /// A line about each request, for the user.
     report: Vec<String>,
-    /// Why the last Region is not the end of the keys, if it is not.
+    /// An error message if the Regions do not reach the end of the key space.
     shortfall: Option<&'static str>,
-    /// Why the health of the members is missing, although PD has listed its stores.
+    /// The error if the request for the members' health reached no member, although PD then listed
+    /// its stores.
     pub(crate) without_health: Option<String>,
 }
 
-/// Saves PD's answers. Where PD does not give all Regions, there is not enough data.
+/// Saves PD's responses, and prints a line for each. If the download fails or its Regions are
+/// incomplete, the exit code is that for "not enough data", and not that for wrong usage.
 pub(crate) fn snapshot(Options { connection, folder }: &Options) -> Result<Ending> {
     let pd = connection.open()?;
     fs::create_dir_all(folder).with_context(|| format!("cannot create {}", folder.display()))?;
-    match save(&pd, folder) {
-        Ok(Download { report, shortfall, .. }) => {
-            let report = report.join("\n");
-            writeln!(terminal::stdout(), "{report}\n\nregionscope plan {}", folder.display())?;
-            let Some(shortfall) = shortfall else { return Ok(Ending::AsExpected) };
-            terminal::print_error(shortfall);
+    let download = match save(&pd, folder) {
+        Ok(download) => download,
+        Err(error) => {
+            terminal::print_error(&format!("{error:#}"));
+            return Ok(Ending::NotEnoughData);
         }
-        Err(error) => terminal::print_error(&format!("{error:#}")),
+    };
+
+    let report = download.report.join("\n");
+    writeln!(terminal::stdout(), "{report}\n\nregionscope plan {}", folder.display())?;
+    if let Some(message) = download.shortfall {
+        terminal::print_error(message);
+        return Ok(Ending::NotEnoughData);
     }
-    Ok(Ending::NotEnoughData)
+    Ok(Ending::AsExpected)
 }
 
-/// Saves all files or none: a plan of half a snapshot would miss Regions, and its files would block
-/// the next try.
+/// Downloads PD's responses, and saves all of them or none: a plan from half a snapshot would miss
+/// Regions, and its files would block the next attempt.
 fn save(pd: &Pd, folder: &Path) -> Result<Download> {
-    // An earlier snapshot may be all that is left of a cluster, and two must not be mixed.
+    // Never overwrite an earlier snapshot or mix with it: it may be all that is left of a cluster.
     for (name, _) in OPTIONAL.into_iter().chain([HEALTH, STORES, EVICT_LEADER, REGIONS]) {
         output::ensure_absent(&folder.join(name))?;
     }
+
     let mut download = Download::default();
     download.fetch(pd, folder)?;
+
     let mut written = Vec::new();
-    for (name, mut answer) in std::mem::take(&mut download.files) {
+    for (name, mut body) in std::mem::take(&mut download.files) {
         let path = folder.join(name);
-        if let Err(error) = output::create(&path, |file| io::copy(&mut answer, file).map(drop)) {
+        if let Err(error) = output::create(&path, |file| io::copy(&mut body, file).map(drop)) {
             written.iter().try_for_each(fs::remove_file)?;
             return Err(error);
         }
@@ -112,7 +124,7 @@ fn save(pd: &Pd, folder: &Path) -> Result<Download> {
     Ok(download)
 }
 
-/// A member of PD in the answer to [`HEALTH`].
+/// A member of PD in the response to [`HEALTH`].
 #[derive(Deserialize)]
 struct Member {
     name: String,
@@ -120,11 +132,11 @@ struct Member {
 }
 
 impl Download {
-    /// Makes all requests. The Regions wait in a temporary file in `folder`. After an error, the
-    /// answers so far are still there.
+    /// Makes all requests, and adds a hint to an error if its cause is likely. The Regions are kept
+    /// in a temporary file in `folder`. After an error, the earlier responses are still in `self`.
     pub(crate) fn fetch(&mut self, pd: &Pd, folder: &Path) -> Result<()> {
         self.fetch_all(pd, folder).map_err(|error| match pd.mistake() {
-            Some(mistake) => anyhow!("{error:#}\n{mistake}"),
+            Some(hint) => anyhow!("{error:#}\n{hint}"),
             None if error.to_string().contains("no leader") => {
                 anyhow!("{error:#}\nPD has no leader. Check that most of its members run")
             }
@@ -133,61 +145,87 @@ impl Download {
     }
 
     fn fetch_all(&mut self, pd: &Pd, folder: &Path) -> Result<()> {
-        // Without a majority, every other request would be repeated in vain.
-        let (health, unreached) = match pd.get(HEALTH.1, Patience::HEALTH) {
-            Ok(answer) => (answer, None),
+        let health_error = self.fetch_health(pd)?;
+
+        let (name, path) = STORES;
+        let stores = pd.get(path, Patience::LONG)?.map_err(anyhow::Error::msg)?;
+        self.add(name, Ok(stores));
+        // The missing health is worth reporting only now that PD has proved to be reachable.
+        self.without_health = health_error;
+
+        self.fetch_optional(pd);
+        self.fetch_regions(pd, folder)
+    }
+
+    /// Requests the health of PD's members, and returns the error message if none was reached.
+    ///
+    /// # Errors
+    /// If the healthy members are no majority: every further request would be retried in vain.
+    fn fetch_health(&mut self, pd: &Pd) -> Result<Option<String>> {
+        let (name, path) = HEALTH;
+        let (response, connection_error) = match pd.get(path, Patience::HEALTH) {
+            Ok(response) => (response, None),
             Err(error) => (Err(error.to_string()), Some(error.to_string())),
         };
-        let members = health.as_ref().ok().and_then(|body| serde_json::from_slice(body).ok());
-        let members: Vec<Member> = members.unwrap_or_default();
-        self.add(HEALTH.0, health);
-        let down = Vec::from_iter(
-            members.iter().filter(|member| !member.health).map(|member| &*member.name),
-        );
+        let members: Vec<Member> = match &response {
+            Ok(body) => serde_json::from_slice(body).unwrap_or_default(),
+            Err(_) => Vec::new(),
+        };
+        self.add(name, response);
+
+        let down: Vec<&str> =
+            members.iter().filter(|member| !member.health).map(|member| &*member.name).collect();
         if !down.is_empty() && 2 * down.len() >= members.len() {
             let down = down.join(", ").replace(char::is_control, " ");
             bail!("PD has no majority without these members: {down}");
         }
+        Ok(connection_error)
+    }
 
-        let stores = pd.get(STORES.1, Patience::LONG)?.map_err(anyhow::Error::msg)?;
-        self.add(STORES.0, Ok(stores));
-        self.without_health = unreached;
+    /// Makes the requests that a report can do without. A failure is only noted for the user.
+    fn fetch_optional(&mut self, pd: &Pd) {
+        let lists_evict_leader =
+            |body: &Vec<u8>| String::from_utf8_lossy(body).contains("evict-leader");
         let mut requests = VecDeque::from(OPTIONAL);
         while let Some((name, path)) = requests.pop_front() {
-            let answer =
+            let response =
                 pd.get(path, Patience::SHORT).unwrap_or_else(|error| Err(error.to_string()));
-            let evicts =
-                |answer: &Vec<u8>| String::from_utf8_lossy(answer).contains("evict-leader");
-            if name == SCHEDULERS && answer.as_ref().is_ok_and(evicts) {
+            if name == SCHEDULERS && response.as_ref().is_ok_and(lists_evict_leader) {
                 requests.push_front(EVICT_LEADER);
             }
-            self.add(name, answer);
+            self.add(name, response);
         }
+    }
 
+    /// Downloads all Regions into a temporary file in `folder`, which becomes the first of `files`.
+    fn fetch_regions(&mut self, pd: &Pd, folder: &Path) -> Result<()> {
         // A file without a name also disappears when Ctrl-C ends a long download.
         let cannot_write = || format!("cannot write a temporary file in {}", folder.display());
         let mut pages = tempfile::tempfile_in(folder).with_context(cannot_write)?;
-        let (count, is_whole) = save_regions(pd, &mut pages, cannot_write)?;
+        let (count, reaches_last_key) = save_regions(pd, &mut pages, cannot_write)?;
         ensure!(
             count > 0,
             "PD knows no Region. If it has just started or changed its leader, try again"
         );
-        if !is_whole {
+        if !reaches_last_key {
             self.shortfall = Some("the snapshot is not whole: PD has no Region for the last keys");
         }
-        self.report.push(format!("{}: {count} Regions", REGIONS.0));
+
+        let (name, _) = REGIONS;
+        self.report.push(format!("{name}: {count} Regions"));
         pages.rewind()?;
-        self.files.insert(0, (REGIONS.0, Box::new(pages)));
+        self.files.insert(0, (name, Box::new(pages)));
         Ok(())
     }
 
-    fn add(&mut self, name: &'static str, answer: Result<Vec<u8>, String>) {
-        match answer {
-            Ok(answer) => {
-                self.files.push((name, Box::new(io::Cursor::new(answer))));
+    /// Keeps a response's body as the file `name`, or notes for the user why it is missing.
+    fn add(&mut self, name: &'static str, response: Result<Vec<u8>, String>) {
+        match response {
+            Ok(body) => {
+                self.files.push((name, Box::new(io::Cursor::new(body))));
                 self.report.push(name.to_owned());
             }
-            Err(refusal) => self.report.push(format!("without {name}: {refusal}")),
+            Err(reason) => self.report.push(format!("without {name}: {reason}")),
         }
     }
 }
@@ -207,48 +245,57 @@ struct Region {
     end_key: String,
 }
 
-/// After a split, PD lacks the new Region until that has a leader. That takes a heartbeat of Raft.
+/// The pause before a page with a gap is requested again. After a split, PD lacks the new Region
+/// until that has a leader, which takes a Raft heartbeat.
 const SPLIT_PAUSE: Duration = Duration::from_secs(3);
 
-/// So many pages with a gap are asked for again. More gaps have another cause, which stays.
+/// The number of pages with a gap that are requested again. More gaps have a lasting cause.
 const MOST_REPEATS: usize = 3;
 
-/// Whether keys from `from` on are left out before or between these Regions.
+/// Whether these Regions leave out any keys between `from` and the end of the last one.
 fn has_gap(from: &str, regions: &[Region]) -> bool {
     regions.first().is_some_and(|first| first.start_key.as_str() > from)
         || regions.windows(2).any(|pair| pair[0].end_key < pair[1].start_key)
 }
 
-/// Saves one page a line. Returns how many Regions there are, and whether they reach the last key.
+/// Downloads the Regions page by page, and writes each page as one line of `file`. Returns the
+/// number of Regions, and whether they reach the end of the key space.
 fn save_regions(
     pd: &Pd,
     file: &mut File,
     cannot_write: impl Fn() -> String,
 ) -> Result<(usize, bool)> {
-    let (mut count, mut key, mut repeated) = (0, String::new(), Vec::new());
+    let (_, base_path) = REGIONS;
+    let mut count = 0;
+    let mut key = String::new();
+    let mut retried_keys = Vec::new();
     loop {
-        let path = format!("{}{}", REGIONS.1, percent_encoded(&key));
-        let answer = pd.get(&path, Patience::LONG)?.map_err(anyhow::Error::msg)?;
-        let page: Page = serde_json::from_slice(&answer).context("PD's Regions are no JSON")?;
+        let path = format!("{base_path}{}", percent_encoded(&key));
+        let body = pd.get(&path, Patience::LONG)?.map_err(anyhow::Error::msg)?;
+        let page: Page = serde_json::from_slice(&body).context("PD's Regions are no JSON")?;
         let regions = page.regions.unwrap_or_default();
-        if has_gap(&key, &regions) && repeated.len() < MOST_REPEATS && !repeated.contains(&key) {
-            repeated.push(key.clone());
+
+        // A gap may come from a split in progress, so request the page once more after a pause.
+        let may_retry = retried_keys.len() < MOST_REPEATS && !retried_keys.contains(&key);
+        if has_gap(&key, &regions) && may_retry {
+            retried_keys.push(key.clone());
             thread::sleep(SPLIT_PAUSE);
             continue;
         }
-        file.write_all(&[answer.trim_ascii(), b"\n"].concat()).with_context(&cannot_write)?;
+
+        file.write_all(&[body.trim_ascii(), b"\n"].concat()).with_context(&cannot_write)?;
         count += regions.len();
-        match regions.last() {
-            Some(last) if !last.end_key.is_empty() => {
-                ensure!(key < last.end_key, "PD's Regions do not go on after the key {key}");
-                key.clone_from(&last.end_key);
-            }
-            last => return Ok((count, last.is_some())),
+        let Some(last) = regions.last() else { return Ok((count, false)) };
+        // An empty end key is the end of the key space.
+        if last.end_key.is_empty() {
+            return Ok((count, true));
         }
+        ensure!(last.end_key > key, "PD's Regions do not go on after the key {key}");
+        key.clone_from(&last.end_key);
     }
 }
 
-/// The bytes of a key in hexadecimal, as a URL has them.
+/// Converts a key from hexadecimal to the percent encoding of a URL.
 fn percent_encoded(key: &str) -> String {
     let digits = key.as_bytes().chunks(2);
     digits.map(|pair| format!("%{}", String::from_utf8_lossy(pair))).collect()

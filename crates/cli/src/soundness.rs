@@ -1,4 +1,6 @@
-//! Checks that a story does what it says. A published picture of a failed step would mislead.
+//! Checks a scenario before its pictures are written, since a picture of a failed step would
+//! mislead. A *flaw* is an unexpected refusal, an unmet `check` or `expect` line, or a `look` line
+//! that names a store, table or Region that does not exist.
 
 use anyhow::Result;
 use scenario::story::{Look, Subject};
@@ -8,106 +10,140 @@ use sim::{Cluster, Command, Release};
 use crate::checks::unexpected_outage;
 use crate::run::{failed_lines, other_cluster_names};
 use crate::terminal;
-use crate::transcript::Transcript;
+use crate::transcript::{Exchange, Transcript};
 
-/// The flaws that playing a story in one release has shown.
+/// The flaws of a scenario in one release.
 #[derive(Default)]
 struct Flaws {
-    /// A sentence for each, with its line.
+    /// A message for each flaw, with its line number.
     all: Vec<String>,
-    /// Those that are refusals, by the place of the command.
+    /// The messages of the flaws that are refusals, each with the origin of the refused command.
     refusals: Vec<(Origin, String)>,
 }
 
-/// Plays the story in each of its releases, and prints its flaws. Returns whether it has none.
+/// Plays the scenario in each of its releases, and prints its flaws. Returns whether it has none.
 pub(crate) fn check(scenario: &Scenario) -> Result<bool> {
-    let mut played = Vec::new();
+    let mut flaws_by_release = Vec::new();
     for release in scenario.releases {
-        played.push(flaws(scenario, release)?);
+        flaws_by_release.push(flaws(scenario, release)?);
     }
+    let messages_by_release = without_intended_refusals(scenario, &flaws_by_release);
 
-    // Where the file expects two releases to end differently, a command that only one of them
-    // refuses is that difference.
-    let is_difference = |origin: &Origin| {
-        let refuses = |flaws: &Flaws| flaws.refusals.iter().any(|(other, _)| other == origin);
-        scenario.expectations.len() > 1 && !played.iter().all(refuses)
-    };
-    let mut all: Vec<Vec<String>> = Vec::new();
-    for Flaws { all: flaws, refusals } in &played {
-        let is_meant =
-            |flaw: &String| refusals.iter().any(|(at, it)| it == flaw && is_difference(at));
-        all.push(flaws.iter().filter(|flaw| !is_meant(flaw)).cloned().collect());
-    }
-
-    // A flaw of all releases is printed once.
-    for (at, (release, flaws)) in scenario.releases.into_iter().zip(&all).enumerate() {
-        for flaw in flaws {
-            if !all.iter().all(|others| others.contains(flaw)) {
+    // A flaw that all releases share is printed once, without a release.
+    let is_shared = |flaw: &String| messages_by_release.iter().all(|others| others.contains(flaw));
+    for (index, release) in scenario.releases.into_iter().enumerate() {
+        for flaw in &messages_by_release[index] {
+            if !is_shared(flaw) {
                 terminal::print_error(&format!("{flaw} (in {release})"));
-            } else if at == 0 {
+            } else if index == 0 {
                 terminal::print_error(flaw);
             }
         }
     }
-    let is_sound = all.iter().all(Vec::is_empty);
+
+    let is_sound = messages_by_release.iter().all(Vec::is_empty);
     if !is_sound {
         terminal::print_note("Nothing was written. `regionscope run` shows each answer");
-        if played.iter().any(|flaws| !flaws.refusals.is_empty()) {
+        if flaws_by_release.iter().any(|flaws| !flaws.refusals.is_empty()) {
             terminal::print_note("If a refusal is part of the story, add `check refused` after it");
         }
     }
     Ok(is_sound)
 }
 
+/// The messages of each release's flaws, except for intended refusals. If the scenario has
+/// expectations for two releases, a command that only one refuses is the difference that it shows.
+fn without_intended_refusals(scenario: &Scenario, flaws_by_release: &[Flaws]) -> Vec<Vec<String>> {
+    let is_intended = |origin: &Origin| {
+        let refuses = |flaws: &Flaws| flaws.refusals.iter().any(|(refused, _)| refused == origin);
+        scenario.expectations.len() > 1 && !flaws_by_release.iter().all(refuses)
+    };
+
+    let mut messages_by_release = Vec::new();
+    for flaws in flaws_by_release {
+        let mut messages = flaws.all.clone();
+        for (origin, refusal) in &flaws.refusals {
+            if is_intended(origin) {
+                messages.retain(|message| message != refusal);
+            }
+        }
+        messages_by_release.push(messages);
+    }
+    messages_by_release
+}
+
+/// Plays the scenario in one release, and collects its flaws. Likely mistakes that are not flaws
+/// are printed as warnings.
 fn flaws(scenario: &Scenario, release: Release) -> Result<Flaws> {
     let mut run = Run::of_releases(scenario.clone(), &[release], None)?;
     let transcript = Transcript::of(&mut run);
     let mut flaws = Flaws { all: other_cluster_names(scenario), refusals: Vec::new() };
-    while let Some(step) = run.start_next_step() {
+    while let Some(step_index) = run.start_next_step() {
         run.finish_script();
         for exchange in transcript.take() {
-            // A wait in vain, or a query that finds nothing, is how a story shows an absence.
-            let issued = run.issued().iter().rfind(|issued| issued.origin == exchange.origin);
-            let is_refused = issued
-                .is_some_and(|issued| matches!(issued.outcomes[0], Some(Outcome::Refused(_))));
-            let failed = failed_lines(std::slice::from_ref(&exchange), is_refused);
-            if is_refused && exchange.fails_unexpectedly() {
-                flaws.refusals.push((exchange.origin, failed[0].clone()));
-            }
-            flaws.all.extend(failed);
-            // Without a second release that gets there, that is more likely a mistake.
-            if !is_refused && exchange.fails_unexpectedly() && scenario.releases.len() == 1 {
-                let failed = failed_lines(std::slice::from_ref(&exchange), true);
-                terminal::print_note(&format!("warning: {}", failed[0]));
-            }
+            flaws.check_exchange(&exchange, &run);
         }
         if scenario.releases.len() == 1 {
-            let warnings = early_waits(&run, step).into_iter();
-            warnings.for_each(|warning| terminal::print_note(&format!("warning: {warning}")));
+            for warning in early_waits(&run, step_index) {
+                terminal::print_note(&format!("warning: {warning}"));
+            }
         }
-        let looks = scenario.steps[step].looks.iter();
-        for look in looks.filter(|look| look.release.is_none_or(|own| own == release)) {
-            let missing = missing(look, &run.worlds()[0].cluster).into_iter();
-            flaws.all.extend(missing.map(|what| format!("line {}: look: {what}", look.line)));
+
+        let specs = scenario.steps[step_index].looks.iter();
+        for spec in specs.filter(|spec| spec.release.is_none_or(|only| only == release)) {
+            for problem in missing(spec, &run.worlds()[0].cluster) {
+                flaws.all.push(format!("line {}: look: {problem}", spec.line));
+            }
         }
     }
+
+    // The `expect` lines apply at the scenario's end, which may be after its last step.
     if !scenario.expectations.is_empty() {
         run.advance(scenario.end.max(run.now()));
     }
     if let Some(warning) = unexpected_outage(&run) {
         terminal::print_note(&format!("{warning} (in {release})"));
     }
-    if let Some((expected, met)) = run.expectation(0) {
-        for (check, _) in expected.checks.iter().zip(met).filter(|(_, is_met)| !is_met) {
-            flaws.all.push(format!("line {}: expected {check}", check.number));
+    if let Some((expectation, results)) = run.expectation(0) {
+        for (check, is_met) in expectation.checks.iter().zip(results) {
+            if !is_met {
+                flaws.all.push(format!("line {}: expected {check}", check.number));
+            }
         }
     }
     Ok(flaws)
 }
 
-/// A sentence for each of a step's waits for a TiFlash replica that ended at the moment of the
-/// change before it. TiDB keeps `AVAILABLE` and `PROGRESS` until its next poll.
-fn early_waits(run: &Run, step: usize) -> Vec<String> {
+impl Flaws {
+    /// Adds the flaws of one command: an unexpected refusal, and the unmet checks after it.
+    ///
+    /// Other failures are not flaws: a wait that times out, or a query that finds nothing, is how a
+    /// story shows that something does not happen.
+    fn check_exchange(&mut self, exchange: &Exchange, run: &Run) {
+        let request = run.issued().iter().rfind(|issued| issued.origin == exchange.origin);
+        let is_refused =
+            request.is_some_and(|issued| matches!(issued.outcomes[0], Some(Outcome::Refused(_))));
+        let messages = |is_strict| failed_lines(std::slice::from_ref(exchange), is_strict);
+        self.all.extend(messages(is_refused));
+        if !exchange.fails_unexpectedly() {
+            return;
+        }
+
+        // In strict mode, the first message is about the command's own failure.
+        let failure = messages(true).swap_remove(0);
+        if is_refused {
+            self.refusals.push((exchange.origin, failure));
+        } else if run.scenario().releases.len() == 1 {
+            // With no second release in which the command succeeds, this is probably a mistake.
+            terminal::print_note(&format!("warning: {failure}"));
+        }
+    }
+}
+
+/// A warning for each wait of a step for a TiFlash replica that ended at the very time when that
+/// replica was changed. Such a wait saw old values: TiDB keeps `AVAILABLE` and `PROGRESS` until its
+/// next poll.
+fn early_waits(run: &Run, step_index: usize) -> Vec<String> {
     let mut warnings = Vec::new();
     let mut changes = Vec::new();
     for issued in run.issued() {
@@ -116,10 +152,10 @@ fn early_waits(run: &Run, step: usize) -> Vec<String> {
         }
         if let Request::Wait(Wait::Until { condition, .. }) = &issued.request
             && let Condition::Available(table) = condition
-            && let Some(Outcome::Reached(end)) = issued.outcomes[0]
-            && let Origin::Step { step: own, line } = issued.origin
-            && own == step
-            && changes.contains(&(table, end))
+            && let Some(Outcome::Reached(reached_at)) = issued.outcomes[0]
+            && let Origin::Step { step, line } = issued.origin
+            && step == step_index
+            && changes.contains(&(table, reached_at))
         {
             warnings.push(format!(
                 "line {line}: this wait ends at once, because TiDB still shows the PROGRESS from \
@@ -130,24 +166,28 @@ fn early_waits(run: &Run, step: usize) -> Vec<String> {
     warnings
 }
 
-/// The subjects of a `look` that the cluster does not have, and never had.
-fn missing(look: &Look, cluster: &Cluster) -> Vec<String> {
+/// A message for each store, table or Region that a `look` line names, but that the cluster does
+/// not have. A table or Region of the initial setup is accepted, even if it is gone by now.
+fn missing(spec: &Look, cluster: &Cluster) -> Vec<String> {
     let mut missing = Vec::new();
-    for store in look.stores.iter().filter(|store| cluster.store(**store).is_none()) {
-        let known = Vec::from_iter(cluster.stores().map(|store| store.id().to_string()));
-        missing.push(format!("there is no store {store}, only {}", known.join(", ")));
+    for store in spec.stores.iter().filter(|store| cluster.store(**store).is_none()) {
+        let store_ids = Vec::from_iter(cluster.stores().map(|store| store.id().to_string()));
+        missing.push(format!("there is no store {store}, only {}", store_ids.join(", ")));
     }
-    if let Subject::Tables(names) = &look.subject {
-        let was_there = |name: &str| cluster.setup().tables.iter().any(|table| table.name == name);
-        for name in
-            names.iter().filter(|name| cluster.tidb().table(name).is_none() && !was_there(name))
-        {
-            missing.push(format!("there is no table {name}"));
+
+    if let Subject::Tables(names) = &spec.subject {
+        for name in names {
+            let is_in_setup = cluster.setup().tables.iter().any(|table| table.name == *name);
+            if !is_in_setup && cluster.tidb().table(name).is_none() {
+                missing.push(format!("there is no table {name}"));
+            }
         }
     }
-    if let Some(id) = look.open {
-        let was_there = cluster.setup().regions.iter().any(|setup| setup.region.id == id);
-        if !was_there && cluster.newest_region(id).is_none() && cluster.pd().region(id).is_none() {
+
+    if let Some(id) = spec.open {
+        let is_in_setup = cluster.setup().regions.iter().any(|setup| setup.region.id == id);
+        if !is_in_setup && cluster.newest_region(id).is_none() && cluster.pd().region(id).is_none()
+        {
             missing.push(format!("there is no Region {id}"));
         }
     }

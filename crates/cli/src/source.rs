@@ -1,4 +1,7 @@
 //! Loads the scenario that a command names (an incident, a file or a link), and plays it.
+//!
+//! All three are loaded as a *saved run*: a scenario, and a *record* of the run's clusters, its
+//! seed and its inputs so far. The record of a plain scenario has not played any of it yet.
 
 use std::fs::File;
 use std::io;
@@ -8,15 +11,18 @@ use anyhow::{Context, Result, anyhow, bail, ensure};
 use clap::{Args, ValueEnum};
 use clap_complete::engine::ArgValueCompleter;
 use scenario::{
-    FileError, Input, Opened, Outcome, RecordedOutcome, Replay, Run, RunInput, Saved, Scenario,
-    library, release_named, release_note,
+    ClusterConfig, FileError, Input, Opened, Outcome, RecordedOutcome, Replay, Run, RunInput,
+    Saved, Scenario, library, release_named, release_note,
 };
 use sim::ids::SECOND;
-use sim::{Knobs, Millis, Release};
+use sim::{Millis, Release};
 use view::Lang;
 
 use crate::progress::Progress;
 use crate::{Ending, help, terminal};
+
+/// A longer line of a file is not quoted in an error message.
+const MAX_QUOTED_LINE_BYTES: usize = 200;
 
 /// What to run, and how long.
 #[derive(Args)]
@@ -40,7 +46,7 @@ pub(crate) enum Language {
 }
 
 impl Language {
-    /// As the texts know it.
+    /// Converts the option's value into the language type of the texts.
     pub(crate) fn lang(self) -> Lang {
         match self {
             Language::En => Lang::En,
@@ -49,13 +55,8 @@ impl Language {
     }
 }
 
-/// The entry in a run's record for a cluster of this release.
-pub(crate) fn world(release: Release) -> (Option<Release>, Knobs) {
-    (Some(release), release.knobs())
-}
-
 impl Source {
-    /// The scenario or run that is named, with the seed that is asked for.
+    /// Loads the named scenario or run, and applies `--seed`.
     pub(crate) fn load(&self) -> Result<Saved> {
         let mut saved = saved(&self.scenario)?;
         saved.record.seed = self.seed.unwrap_or(saved.record.seed);
@@ -72,53 +73,58 @@ impl Source {
 pub(crate) fn only_in(mut saved: Saved, release: Option<Release>) -> Saved {
     saved.record.keep_clusters(1);
     if let Some(release) = release {
-        saved.record.worlds = vec![world(release)];
+        saved.record.worlds = vec![ClusterConfig::from_release(release)];
     }
     saved
 }
 
-/// A run on its way to where it ends.
+/// A saved run that is being replayed.
 pub(crate) struct Playback {
     pub(crate) run: Run,
     replay: Replay,
-    /// Whether it ends only when every wait of the scenario has.
+    /// Whether the playback continues past the record's end, until all of the scenario's waits end.
     awaits_script: bool,
 }
 
 impl Playback {
-    /// Begins a run. One that has begun goes as far as it went; a scenario takes every step
-    /// that is not optional, and ends where it says. Either ends at `until` where that is given.
+    /// Starts a replay. A run that was saved midway plays as far as it had got. A plain scenario
+    /// plays all steps that are not optional, up to its stated end. `until` overrides either end.
     pub(crate) fn begin(saved: Saved, until: Option<Millis>) -> Result<Playback> {
         let Saved { scenario, mut record, .. } = saved;
-        let is_whole = record.begin_all(&scenario);
+        let plays_whole_scenario = record.begin_all(&scenario);
         if let Some(until) = until {
             record = record.cut(until);
             record.until = until;
         }
         let (run, replay) = Replay::begin(scenario, record)?;
-        Ok(Playback { run, replay, awaits_script: is_whole && until.is_none() })
+        Ok(Playback { run, replay, awaits_script: plays_whole_scenario && until.is_none() })
     }
 
     /// Plays the run to its end, and calls `observe` at least once per simulated second.
     pub(crate) fn finish(mut self, mut observe: impl FnMut(&Run)) -> Played {
         let mut progress = Progress::begin();
         loop {
-            let next = self.replay.next(&mut self.run);
+            let next_input_at = self.replay.next(&mut self.run);
             observe(&self.run);
             progress.of_run(self.run.now(), self.replay.until());
-            let second = self.run.now().after(SECOND);
-            match next {
-                Some(next) => self.run.advance(next.min(second)),
-                None if self.awaits_script && !self.run.is_idle() => self.run.advance(second),
+            let next_second = self.run.now().after(SECOND);
+            match next_input_at {
+                Some(time) => self.run.advance(time.min(next_second)),
+                None if self.awaits_script && !self.run.is_idle() => self.run.advance(next_second),
                 None => break,
             }
         }
 
-        // A limit only cuts the run short if there was more to play.
-        let outcomes = self.run.issued().last().into_iter().flat_map(|issued| &issued.outcomes);
-        let was_waiting =
-            outcomes.flatten().any(|outcome| matches!(outcome, Outcome::NotReached(_)));
-        let had_more = self.run.now() < self.replay.until() || self.awaits_script && was_waiting;
+        // A limit of the simulation cuts the run short only if there was more to play: more time,
+        // or a last wait that did not reach its condition.
+        let was_waiting = self.run.issued().last().is_some_and(|request| {
+            request
+                .outcomes
+                .iter()
+                .flatten()
+                .any(|outcome| matches!(outcome, Outcome::NotReached(_)))
+        });
+        let had_more = self.run.now() < self.replay.until() || (self.awaits_script && was_waiting);
         let limit = if had_more { self.run.limit() } else { None };
         drop(progress);
         if let Some(limit) = limit {
@@ -131,7 +137,7 @@ impl Playback {
 /// A run at the end of its playback.
 pub(crate) struct Played {
     pub(crate) run: Run,
-    /// The ending that replaces any verdict if a limit has stopped the run early.
+    /// Set if a limit has stopped the run early. It then replaces the command's verdict.
     pub(crate) cut_short: Option<Ending>,
 }
 
@@ -139,18 +145,19 @@ pub(crate) struct Played {
 /// apply.
 pub(crate) fn is_whole(run: &Run) -> bool {
     let scenario = run.scenario();
-    let is_of_scenario = |input: &Input| match input.action {
+    let starts_required_step = |input: &Input| match input.action {
         RunInput::StartStep(step) => !scenario.steps[step].optional,
         RunInput::Issue { .. } | RunInput::SetKnobs { .. } | RunInput::NameCause(_) => false,
     };
-    let has_ended = run.next_step().is_none() && run.is_idle() && scenario.end <= run.now();
-    has_ended && run.record().inputs.iter().all(is_of_scenario)
+    let has_ended = run.next_step().is_none() && run.is_idle() && run.now() >= scenario.end;
+    has_ended && run.record().inputs.iter().all(starts_required_step)
 }
 
-/// The run of [`open()`], after a notice if a link's run now ends differently.
+/// Opens a run like [`open()`]. If it is from a link that records an outcome, this also replays it,
+/// and prints a notice if it now ends differently.
 ///
-/// The comparison needs a replay of its own: commands change the clusters, the seed or the end, and
-/// even dropping a cluster changes when a wait ends.
+/// That needs a separate replay: subcommands change the clusters, the seed or the end, and even
+/// dropping a cluster changes when a wait ends.
 pub(crate) fn saved(name: &str) -> Result<Saved> {
     let Opened { saved, outcome, .. } = open(name)?;
     if outcome.is_some() {
@@ -171,7 +178,9 @@ pub(crate) fn compare_outcome(outcome: Option<&RecordedOutcome>, run: &Run) {
 /// Opens a scenario of the library, a link or a file, and prints its notices.
 pub(crate) fn open(name: &str) -> Result<Opened> {
     let opened = find(name)?;
-    opened.notices.iter().for_each(|notice| terminal::print_note(&notice.en));
+    for notice in &opened.notices {
+        terminal::print_note(&notice.en);
+    }
     Ok(opened)
 }
 
@@ -194,18 +203,21 @@ pub(crate) fn find(name: &str) -> Result<Opened> {
     if let Some(scenario) = incident(name) {
         return Ok(Saved::opening(scenario).into());
     }
-    // A file may be named like a link: `v2.scn`.
+
+    // An existing file wins, because its name may look like a link: `v2.scn`.
     let exists = Path::new(name).exists();
     if !exists && let Some(opened) = Opened::from_address(name) {
         return opened.map_err(|error| anyhow!("the link cannot be opened: {}", error.en));
     }
+
     ensure!(!Path::new(name).is_dir(), "{name} is a folder. Give a scenario, a run file or a link");
     if exists || name.ends_with(".scn") || name.contains(['/', '\\']) {
         return read(name, &file_text(name)?);
     }
-    let known = library::ids().chain(library::clusters().map(|(id, _)| id));
-    let known: Vec<&str> = known.collect();
-    bail!("there is no incident or file {name}\n\nIncidents: {}", known.join(", "));
+
+    let known_ids = library::ids().chain(library::clusters().map(|(id, _)| id));
+    let known_ids: Vec<&str> = known_ids.collect();
+    bail!("there is no incident or file {name}\n\nIncidents: {}", known_ids.join(", "));
 }
 
 pub(crate) fn file_text(name: &str) -> Result<String> {
@@ -213,41 +225,51 @@ pub(crate) fn file_text(name: &str) -> Result<String> {
     text.with_context(|| format!("cannot read {name}"))
 }
 
-/// Reads a file; an error shows the line that it is in.
+/// Parses the text of a scenario file. An error quotes the line that it is in.
 pub(crate) fn read(name: &str, text: &str) -> Result<Opened> {
     Opened::from_file(name, text).map_err(|error| {
-        let FileError { error: place, .. } = &error;
-        let line = text.lines().nth(place.line - 1).unwrap_or_default();
-        anyhow!("{error}{}", pointed_at(line, place.column))
+        let FileError { error: located, .. } = &error;
+        let line = text.lines().nth(located.line - 1).unwrap_or_default();
+        anyhow!("{error}{}", pointed_at(line, located.column))
     })
 }
 
 /// The line with a caret below the column, as compilers show it. Empty for a blank or long line.
 fn pointed_at(line: &str, column: usize) -> String {
-    let before: String = line.chars().take(column - 1).collect();
-    // Tabs are kept, so that the caret lines up.
-    let indent: String = before.chars().map(|c| if c == '\t' { c } else { ' ' }).collect();
-    if line.trim().is_empty() || line.len() > 200 {
+    if line.trim().is_empty() || line.len() > MAX_QUOTED_LINE_BYTES {
         return String::new();
     }
+    // Tabs are kept, so that the caret lines up.
+    let before = line.chars().take(column - 1);
+    let indent: String = before.map(|c| if c == '\t' { c } else { ' ' }).collect();
     format!("\n\n    {line}\n    {indent}^")
 }
 
-/// The incident or cluster of this id, number (`18440`) or issue: `tikv#18440`, or its address.
+/// Loads a scenario of the library by its ID (`tikv-18440`), its number (`18440`), or its issue
+/// (`tikv#18440`, or the issue's URL).
 fn incident(name: &str) -> Option<Scenario> {
+    // Reduce a URL to `…/tikv#18440`, and that to the ID.
     let name = name.split("#issuecomment").next().unwrap_or(name).trim_end_matches('/');
     let name = name.replace("/issues/", "#").replace("/pull/", "#");
     let id = match name.rsplit_once('#') {
-        Some((repository, number)) => {
-            format!("{}-{number}", repository.rsplit('/').next().unwrap_or(repository))
+        Some((path, number)) => {
+            let repository = path.rsplit('/').next().unwrap_or(path);
+            format!("{repository}-{number}")
         }
         None => name,
     };
-    let numbered = |known: &&str| known.rsplit_once('-').is_some_and(|(_, number)| number == id);
-    library::load(&id).or_else(|| library::load(library::ids().find(numbered)?))
+    if let Some(scenario) = library::load(&id) {
+        return Some(scenario);
+    }
+
+    // Otherwise, the name may be only the number at the end of an ID.
+    let ends_in_number =
+        |full_id: &&str| full_id.rsplit_once('-').is_some_and(|(_, number)| number == id);
+    library::load(library::ids().find(ends_in_number)?)
 }
 
-/// Reads `8.5.2` for clap, and says so if another release stands for the one that was asked for.
+/// Parses a release such as `8.5.2`, for clap. Prints a note if another release is simulated in
+/// its place.
 pub(crate) fn release(name: &str) -> Result<Release, String> {
     if let Some(note) = release_note(name) {
         terminal::print_note(&note.en);
@@ -256,7 +278,7 @@ pub(crate) fn release(name: &str) -> Result<Release, String> {
     release_named(name).ok_or_else(|| format!("available releases: {}", known()))
 }
 
-/// Reads `90s` or `1h30m` for clap.
+/// Parses a simulated time such as `90s` or `1h30m`, for clap.
 pub(crate) fn moment(text: &str) -> Result<Millis, String> {
     scenario::moment(text).map_err(|error| error.to_string())
 }

@@ -1,4 +1,4 @@
-//! Standard output and standard error: colours, width, and writes that fail.
+//! Writes to standard output and standard error: colors, the terminal's width, and failed writes.
 
 use std::io::{self, BufWriter, Write};
 use std::sync::OnceLock;
@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use anstyle::{AnsiColor, Style};
 
-/// As clap prints `Usage:`.
+/// The style in which clap prints `Usage:`.
 pub(crate) const HEADING: Style = Style::new().bold().underline();
 pub(crate) const BOLD: Style = Style::new().bold();
 pub(crate) const DIM: Style = Style::new().dimmed();
@@ -17,10 +17,12 @@ pub(crate) const BAD: Style = AnsiColor::Red.on_default().bold();
 /// Whether the reader of standard output has closed the pipe.
 static IS_CLOSED: AtomicBool = AtomicBool::new(false);
 
-/// The first other failure of standard output. A buffer that is dropped cannot return it.
+/// The first failure of standard output other than a closed pipe. It is kept here, because a buffer
+/// that flushes when it is dropped cannot return it.
 static FAILURE: OnceLock<String> = OnceLock::new();
 
-/// Standard output. Colours are left out where the terminal, `NO_COLOR` or `--color` has none.
+/// Buffered standard output. Colors are stripped unless the terminal, `NO_COLOR` and `--color`
+/// allow them.
 ///
 /// Text for a closed pipe is discarded, so that the command still reaches its verdict.
 pub(crate) fn stdout() -> impl Write {
@@ -57,6 +59,7 @@ pub(crate) fn checked(written: io::Result<()>) -> io::Result<()> {
     Err(error)
 }
 
+/// A writer that passes each result through [`checked`].
 struct Checked<W>(W);
 
 impl<W: Write> Write for Checked<W> {
@@ -69,7 +72,7 @@ impl<W: Write> Write for Checked<W> {
     }
 }
 
-/// Prints what is wrong, as clap does.
+/// Prints an error message in clap's style.
 pub(crate) fn print_error(text: &str) {
     print_note(&format!("{BAD}error:{BAD:#} {text}"));
 }
@@ -79,11 +82,13 @@ pub(crate) fn print_note(text: &str) {
     let _ = writeln!(anstream::stderr(), "{text}");
 }
 
-/// How many columns lines may have: those of the terminal, or what `COLUMNS` says. What another
-/// program reads is not broken.
+/// The width at which to wrap text: `COLUMNS`, or else the terminal's width. Without either, as in
+/// a pipe, it is unlimited.
 pub(crate) fn width() -> usize {
-    let given = std::env::var("COLUMNS").ok().and_then(|columns| columns.parse().ok());
-    let size = || terminal_size::terminal_size_of(io::stdout());
-    let width = given.or_else(|| size().map(|(width, _)| usize::from(width.0)));
-    width.filter(|width| 0 < *width).unwrap_or(usize::MAX)
+    let from_env = std::env::var("COLUMNS").ok().and_then(|columns| columns.parse().ok());
+    let from_terminal = || {
+        let (terminal_size::Width(columns), _) = terminal_size::terminal_size_of(io::stdout())?;
+        Some(usize::from(columns))
+    };
+    from_env.or_else(from_terminal).filter(|width| *width > 0).unwrap_or(usize::MAX)
 }

@@ -1,4 +1,5 @@
-//! The commands and answers of one cluster, as a terminal shows them.
+//! Records the *exchanges* of a run's first cluster, and prints them as a terminal session. An
+//! exchange is a command with its answer, and the results of the `check` lines that follow it.
 
 use std::io::{self, Write};
 use std::sync::mpsc::{self, Receiver};
@@ -18,101 +19,113 @@ use crate::terminal::{BAD, BOLD, DIM, GOOD};
 /// A command and its answer.
 #[derive(Clone, Debug, Serialize)]
 pub(crate) struct Exchange {
-    /// When it was typed.
+    /// The simulated time at which the command was issued.
     pub(crate) at_ms: u64,
-    /// The command.
     pub(crate) command: String,
-    /// What the tool printed.
+    /// The output of the simulated tool.
     pub(crate) answer: String,
-    /// Whether the command was refused, or what it waited for did not come about.
+    /// Whether the command was refused, or the wait timed out.
     pub(crate) failed: bool,
-    /// What would be right instead.
+    /// A suggestion for correcting the failed command.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) hint: Option<String>,
-    /// The results of the `check` lines after it.
+    /// The results of the `check` lines after the command.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) checks: Vec<CheckResult>,
     #[serde(skip)]
     pub(crate) origin: Origin,
 }
 
-/// The commands of a run's first world, each with what it was answered at that moment.
+/// Collects the exchanges of a run's first cluster while the run is played.
 pub(crate) struct Transcript(Receiver<Exchange>);
 
 impl Transcript {
-    /// Follows a run from now on.
+    /// Starts recording. The run's observer builds each exchange as soon as its request is
+    /// answered, because the answer and the checks depend on the cluster's state at that time.
     pub(crate) fn of(run: &mut Run) -> Transcript {
         let (sender, receiver) = mpsc::channel();
-        let (checks, scenario) = (Checks::of(run), Scenario::clone(run.scenario()));
-        run.observe(Box::new(move |issued, worlds: &[World]| {
-            let mut exchange = Exchange::of(issued, &worlds[0].cluster, &checks);
+        let checks = Checks::of(run);
+        let scenario = Scenario::clone(run.scenario());
+        run.observe(Box::new(move |issued, clusters: &[World]| {
+            let mut exchange = Exchange::of(issued, &clusters[0].cluster, &checks);
+            // Show TiUP commands with the name that the scenario gives its cluster.
             exchange.command = scenario.named(&exchange.command);
-            // Nobody listens any more once the transcript is gone.
+            // Sending fails only if the transcript was dropped, and then nobody needs the exchange.
             let _ = sender.send(exchange);
         }));
         Transcript(receiver)
     }
 
-    /// What has come since the last call, in the order in which it was typed.
+    /// Takes the exchanges since the last call, in the order in which their commands were issued.
     pub(crate) fn take(&self) -> Vec<Exchange> {
-        let mut exchanges: Vec<Exchange> = self.0.try_iter().collect();
-        // A wait is answered when it ends.
+        let Transcript(receiver) = self;
+        let mut exchanges: Vec<Exchange> = receiver.try_iter().collect();
+        // A wait arrives only when it ends, possibly after commands that were issued later.
         exchanges.sort_by_key(|exchange| exchange.at_ms);
         exchanges
     }
 }
 
 impl Exchange {
+    /// Builds the exchange of a request that `cluster` has just answered, and evaluates its checks.
     fn of(issued: &Issued, cluster: &Cluster, checks: &Checks) -> Exchange {
         let lang = Lang::En;
-        let (request, outcome) = (&issued.request, issued.outcomes[0].as_ref());
-        let full_width = || full_width(&request.to_string());
-        let (answer, hint, failed) =
-            match outcome.and_then(|outcome| Answer::of(cluster, request, outcome, lang)) {
-                Some(Answer { text, status: Status::Done }) => match filtered(request, text) {
-                    Ok(text) => (text, None, false),
-                    Err(error) => (error, full_width(), true),
-                },
-                Some(Answer { text, status: Status::Failed }) => (text, full_width(), true),
-                Some(Answer { text, status: Status::Refused(refusal) }) => {
-                    (text, full_width().or(Some(right(&refusal))), true)
+        let request = &issued.request;
+        let outcome = issued.outcomes[0].as_ref();
+        // Full-width characters, as a Chinese keyboard types them, may be why a command failed.
+        let full_width_hint = || full_width(&request.to_string());
+
+        let tool_answer = outcome.and_then(|outcome| Answer::of(cluster, request, outcome, lang));
+        let (answer, hint, failed) = match tool_answer {
+            Some(Answer { text, status: Status::Done }) => match filtered(request, text) {
+                Ok(text) => (text, None, false),
+                Err(error) => (error, full_width_hint(), true),
+            },
+            Some(Answer { text, status: Status::Failed }) => (text, full_width_hint(), true),
+            Some(Answer { text, status: Status::Refused(refusal) }) => {
+                (text, full_width_hint().or(Some(right(&refusal))), true)
+            }
+            // No tool answers a wait. It gets a message only if it has timed out.
+            None => match outcome {
+                Some(Outcome::NotReached(at)) => {
+                    (timeout_message(request, *at, cluster), None, true)
                 }
-                None => match outcome {
-                    Some(Outcome::NotReached(at)) => {
-                        let mut sentences = vec![format!("not reached by {}", Elapsed(*at))];
-                        if let Request::Wait(Wait::Until { condition, .. }) = request {
-                            sentences.extend(obstacles(condition, cluster));
-                        }
-                        (sentences.join(". "), None, true)
-                    }
-                    _ => (String::new(), None, false),
-                },
-            };
-        let hint = hint.map(|hint| hint.text(true, lang));
-        let checks = checks.judge(issued, &answer, failed, cluster);
-        let (at_ms, command) = (issued.at.0, issued.request.to_string());
-        Exchange { at_ms, command, answer, failed, hint, checks, origin: issued.origin }
+                _ => (String::new(), None, false),
+            },
+        };
+
+        Exchange {
+            at_ms: issued.at.0,
+            command: request.to_string(),
+            hint: hint.map(|hint| hint.text(true, lang)),
+            checks: checks.judge(issued, &answer, failed, cluster),
+            answer,
+            failed,
+            origin: issued.origin,
+        }
     }
 
-    /// Whether it failed although no check says that it would.
+    /// Whether the command failed although no check expects that.
     pub(crate) fn fails_unexpectedly(&self) -> bool {
         self.failed && !self.checks.iter().any(|check| check.expects_failure)
     }
 
-    /// Whether it failed unexpectedly, or a check after it was not met.
+    /// Whether the command failed unexpectedly, or a check after it was not met.
     pub(crate) fn is_unexpected(&self) -> bool {
         self.fails_unexpectedly() || self.checks.iter().any(|check| !check.as_expected)
     }
 
-    /// Prints the command behind its prompt, and the answer. `last_step` is the one whose title was
-    /// printed last.
+    /// Prints the prompt, the command and its answer. If the command belongs to a step other than
+    /// `last_step`, that step's title is printed first, and `last_step` is updated.
     pub(crate) fn print(
         &self,
         out: &mut impl Write,
         run: &Run,
         last_step: &mut Option<usize>,
     ) -> io::Result<()> {
-        if let Some(step) = self.origin.step().filter(|step| *last_step != Some(*step)) {
+        if let Some(step) = self.origin.step()
+            && *last_step != Some(step)
+        {
             *last_step = Some(step);
             let title = run.scenario().steps[step].title.get(Lang::En);
             writeln!(out, "\n{BOLD}# {title}{BOLD:#}")?;
@@ -121,32 +134,47 @@ impl Exchange {
         self.print_answer(out)
     }
 
-    /// Prints what was answered.
+    /// Prints the answer, the hint if there is one, and the result of each check.
     pub(crate) fn print_answer(&self, out: &mut impl Write) -> io::Result<()> {
         if self.failed {
             writeln!(out, "{BAD}{}{BAD:#}", self.answer)?;
         } else if !self.answer.is_empty() {
             writeln!(out, "{}", self.answer)?;
         }
-        self.hint.as_ref().map_or(Ok(()), |hint| writeln!(out, "{DIM}{hint}{DIM:#}"))?;
-        self.checks.iter().try_for_each(|CheckResult { check, as_expected, found, .. }| {
-            let found = found.map_or(String::new(), |found| format!(" (found {found})"));
-            match as_expected {
-                true => writeln!(out, "  {GOOD}as expected{GOOD:#}      {check}{found}"),
-                false => writeln!(out, "  {BAD}NOT as expected{BAD:#}  {check}{found}"),
+        if let Some(hint) = &self.hint {
+            writeln!(out, "{DIM}{hint}{DIM:#}")?;
+        }
+
+        for CheckResult { check, as_expected, found, .. } in &self.checks {
+            let found = found.map_or(String::new(), |value| format!(" (found {value})"));
+            if *as_expected {
+                writeln!(out, "  {GOOD}as expected{GOOD:#}      {check}{found}")?;
+            } else {
+                writeln!(out, "  {BAD}NOT as expected{BAD:#}  {check}{found}")?;
             }
-        })
+        }
+        Ok(())
     }
 }
 
-/// What `--jq` makes of an answer, if the question has it.
-fn filtered(request: &Request, text: String) -> Result<String, String> {
-    let Request::Query(query) = request else { return Ok(text) };
-    let Some((filter, then)) = query.jq() else { return Ok(text) };
-    Ok(LineFilter::apply_all(then, &jq_process::filter(&text, filter)?))
+/// The answer to a wait that timed out at `timed_out_at`, with the reasons that are known.
+fn timeout_message(request: &Request, timed_out_at: Millis, cluster: &Cluster) -> String {
+    let mut sentences = vec![format!("not reached by {}", Elapsed(timed_out_at))];
+    if let Request::Wait(Wait::Until { condition, .. }) = request {
+        sentences.extend(obstacles(condition, cluster));
+    }
+    sentences.join(". ")
 }
 
-/// What stands before a command: how long the run has lasted.
+/// Passes an answer through the request's `--jq` filter, if it has one, and through the line
+/// filters after that.
+fn filtered(request: &Request, text: String) -> Result<String, String> {
+    let Request::Query(query) = request else { return Ok(text) };
+    let Some((filter, line_filters)) = query.jq() else { return Ok(text) };
+    Ok(LineFilter::apply_all(line_filters, &jq_process::filter(&text, filter)?))
+}
+
+/// The prompt before a command, which shows the simulated time since the start of the run.
 pub(crate) fn prompt(now: Millis) -> String {
     format!("{}> ", Elapsed(now))
 }

@@ -1,4 +1,5 @@
-//! `regionscope verify`: whether runs solve their exercise.
+//! `regionscope verify`: replays the *submissions* of students (their runs, as links or files), and
+//! prints a table that says whether each one solves its exercise.
 
 use std::io::{self, Write};
 use std::path::Path;
@@ -14,6 +15,9 @@ use view::Lang;
 use crate::source::{self, Language};
 use crate::terminal::{self, BAD, BOLD, GOOD};
 use crate::{Ending, lesson};
+
+/// The spaces between two columns of the table.
+const COLUMN_GAP: usize = 2;
 
 /// The runs to check.
 #[derive(Args)]
@@ -42,15 +46,16 @@ pub(crate) struct Options {
 
 /// Replays each run and prints the table of results.
 pub(crate) fn verify(options: &Options) -> Result<Ending> {
-    let mut given = Vec::new();
+    let mut handed_out_lessons = Vec::new();
     for name in &options.exercise {
-        given.extend(handed_out(name)?);
+        handed_out_lessons.extend(handed_out(name)?);
     }
     let lessons = if options.exercise.is_empty() {
-        Lessons::WithLibrary(given)
+        Lessons::WithLibrary(handed_out_lessons)
     } else {
-        Lessons::Only(given)
+        Lessons::Only(handed_out_lessons)
     };
+
     let mut submissions = Vec::new();
     for run in &options.runs {
         match run.as_str() {
@@ -59,25 +64,34 @@ pub(crate) fn verify(options: &Options) -> Result<Ending> {
         }
     }
     ensure!(!submissions.is_empty(), "standard input has no link");
+    // A single submission that cannot be opened gets an error instead of a table.
     if let [Submission { opened: Err(reason), .. }] = submissions.as_slice() {
         bail!("{}", reason.en);
     }
+
     let budget = if options.no_budget { None } else { Some(class::BUDGET) };
-    let (mut table, lang) = (Table::with_budget(lessons, budget), options.lang.lang());
-    submissions.iter().for_each(|submission| table.add(submission));
+    let mut table = Table::with_budget(lessons, budget);
+    for submission in &submissions {
+        table.add(submission);
+    }
     for row in table.rows() {
-        let note = |notice: &Text| terminal::print_note(&format!("{}: {}", row.number, notice.en));
-        row.notices.iter().for_each(note);
+        for notice in &row.notices {
+            terminal::print_note(&format!("{}: {}", row.number, notice.en));
+        }
     }
     if table.is_over_budget() {
         terminal::print_note("--no-budget replays the long answers to their end");
     }
+
     let mut out = terminal::stdout();
-    match options.csv {
-        true => out.write_all(table.csv(lang, &options.page).as_bytes())?,
-        false => print(&table, lang, &mut out)?,
+    let lang = options.lang.lang();
+    if options.csv {
+        out.write_all(table.csv(lang, &options.page).as_bytes())?;
+    } else {
+        print(&table, lang, &mut out)?;
     }
     out.flush()?;
+
     let are_all = |result| table.rows().iter().all(|row| row.result == result);
     if are_all(Assessment::Unreadable) {
         return Err(anyhow!("no run can be opened"));
@@ -85,10 +99,12 @@ pub(crate) fn verify(options: &Options) -> Result<Ending> {
     Ok(Ending::of(are_all(Assessment::Solved)))
 }
 
-/// The lessons of a course's file or link, or else the one lesson that a name stands for.
+/// Opens an `--exercise` argument (a file, a link, an ID or `-`): all lessons of a course, or one
+/// lesson.
 fn handed_out(name: &str) -> Result<Vec<Lesson>> {
-    let (is_file, is_input) = (Path::new(name).is_file(), name == "-");
-    let text = if is_input {
+    let is_file = Path::new(name).is_file();
+    let is_stdin = name == "-";
+    let text = if is_stdin {
         source::standard_input()?
     } else if is_file {
         source::file_text(name)?
@@ -97,13 +113,14 @@ fn handed_out(name: &str) -> Result<Vec<Lesson>> {
     };
     match Course::read(&text) {
         Some(Ok(course)) => Ok(course.lessons),
-        Some(Err(why)) => bail!("the course cannot be opened: {}", why.en),
-        None if is_input || is_file => Ok(vec![lesson::read(name, &text)?]),
+        Some(Err(error)) => bail!("the course cannot be opened: {}", error.en),
+        None if is_stdin || is_file => Ok(vec![lesson::read(name, &text)?]),
         None => Ok(vec![lesson::open(name)?]),
     }
 }
 
-/// The answer in a file or link, or an incident as it begins.
+/// Opens the submission that an argument names: a link, a file, or an incident (as an unplayed
+/// run). Its line number is 0, since it does not come from a text.
 fn named(name: &str) -> Submission {
     let is_file = Path::new(name).exists();
     if !is_file
@@ -112,50 +129,66 @@ fn named(name: &str) -> Submission {
     {
         return Submission { line: 0, ..link.clone() };
     }
+
+    // If the student has not put a name into a file, the file's name stands for the sender.
     let opened = source::find(name).map_err(|error| Text::of(|_| format!("{error:#}")));
-    let is_signed = opened.as_ref().is_ok_and(|opened| !opened.hand_in.learner.is_empty());
-    let sender = if is_file && !is_signed { name } else { "" };
+    let has_student_name = opened.as_ref().is_ok_and(|opened| !opened.hand_in.learner.is_empty());
+    let sender = if is_file && !has_student_name { name } else { "" };
     Submission { line: 0, sender: sender.to_owned(), opened }
 }
 
-/// The answers in a text. Beside links, a line may list files or incidents.
+/// Finds the submissions in a text, such as a chat, in the order of their lines. A line either
+/// lists only files and incidents, or is searched for links.
 fn listed(text: &str) -> Vec<Submission> {
-    let is_run = |word: &str| {
+    let names_run = |word: &str| {
         word.ends_with(".scn")
             || Path::new(word).is_file()
             || scenario::library::ids().any(|id| id == word || id.ends_with(&format!("-{word}")))
     };
-    let (mut submissions, mut rest) = (Vec::new(), String::new());
-    for (text, line) in text.lines().zip(1..) {
-        if text.split_whitespace().all(is_run) {
-            let files = text.split_whitespace().map(named);
-            submissions.extend(files.map(|file| Submission { line, ..file }));
+
+    let mut submissions = Vec::new();
+    let mut chat_text = String::new();
+    for (line, line_number) in text.lines().zip(1..) {
+        if line.split_whitespace().all(names_run) {
+            for name in line.split_whitespace() {
+                submissions.push(Submission { line: line_number, ..named(name) });
+            }
         } else {
-            rest += text;
+            chat_text += line;
         }
-        rest.push('\n');
+        // Every line leaves its line break, so that the links keep their line numbers.
+        chat_text.push('\n');
     }
-    submissions.extend(class::split(&rest));
+
+    submissions.extend(class::split(&chat_text));
     submissions.sort_by_key(|submission| submission.line);
     submissions
 }
 
-/// Prints the columns in which some row has a text.
+/// Prints the table of results with aligned columns, and leaves out the columns that are empty.
 fn print(table: &Table, lang: Lang, out: &mut impl Write) -> io::Result<()> {
     // Names and titles are other people's text, and must not control the terminal.
-    let plain =
+    let sanitize =
         |cell: String| cell.lines().next().unwrap_or_default().replace(char::is_control, " ");
-    let rows = table.rows().iter().map(|row| {
-        (if row.result == Assessment::Solved { GOOD } else { BAD }, row.cells(lang).map(plain))
-    });
-    let lines = Vec::from_iter([(BOLD, class::headings(lang))].into_iter().chain(rows));
-    let is_used = |column: &usize| lines[1..].iter().any(|(_, cells)| !cells[*column].is_empty());
-    let width = |column: usize| lines.iter().map(|(_, it)| display_width(&it[column])).max();
-    let columns = Vec::from_iter((0..COLUMNS).filter(is_used).map(|at| (at, width(at))));
+    let mut lines = vec![(BOLD, class::headings(lang))];
+    for row in table.rows() {
+        let style = if row.result == Assessment::Solved { GOOD } else { BAD };
+        lines.push((style, row.cells(lang).map(sanitize)));
+    }
+
+    let mut column_widths = Vec::new();
+    for column in 0..COLUMNS {
+        let has_content = lines[1..].iter().any(|(_, cells)| !cells[column].is_empty());
+        if has_content {
+            let widths = lines.iter().map(|(_, cells)| display_width(&cells[column]));
+            column_widths.push((column, widths.max().unwrap_or(0)));
+        }
+    }
+
     for (style, cells) in &lines {
-        let padded = columns.iter().map(|(column, width)| {
+        let padded = column_widths.iter().map(|(column, width)| {
             let cell = &cells[*column];
-            format!("{cell}{}", " ".repeat(width.unwrap_or(0) - display_width(cell) + 2))
+            format!("{cell}{}", " ".repeat(width - display_width(cell) + COLUMN_GAP))
         });
         writeln!(out, "{style}{}{style:#}", padded.collect::<String>().trim_end())?;
     }

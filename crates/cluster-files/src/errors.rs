@@ -1,19 +1,20 @@
-//! The common errors of pd-ctl, TiUP, PD and TiDB, and the subjects that the diagnosis leaves out.
+//! Recognises the common errors of pd-ctl, TiUP, PD and TiDB in pasted lines, and the topics that
+//! are out of the diagnosis's scope.
 
 use crate::Message;
 
-/// A kind of line that people paste.
+/// A common error, or a sign of a topic that is out of scope.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Known {
     /// The key of its meaning in `diagnosis.ftl`. Masked files store it, so it never changes.
     pub key: &'static str,
-    /// The line has one of these.
+    /// A line matches if it contains one of these.
     words: &'static [&'static str],
-    /// `None` for a subject that is left out.
+    /// `None` for a topic that is out of scope.
     pub next: Option<Next>,
 }
 
-/// The one file that tells more about an error.
+/// The input to ask for next, because it tells more about an error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Next {
     /// `tiup cluster display`, which answers without PD.
@@ -34,7 +35,7 @@ const fn subject(key: &'static str, words: &'static [&'static str]) -> Known {
     Known { key, words, next: None }
 }
 
-/// The first row that fits a line counts.
+/// The first entry that matches a line counts.
 #[rustfmt::skip] // A table; broken over lines it cannot be read as one.
 static KNOWN: [Known; 14] = [
     error(NOT_BOOTSTRAPPED, &["ErrNotBootstrapped", "cluster not bootstrapped"], Next::TikvLog),
@@ -54,16 +55,16 @@ static KNOWN: [Known; 14] = [
 ];
 
 impl Known {
-    /// The row that fits a line.
+    /// The first entry that matches a line.
     pub(crate) fn in_line(line: &str) -> Option<&'static Known> {
-        KNOWN.iter().find(|known| known.words.iter().any(|words| line.contains(words)))
+        KNOWN.iter().find(|known| known.words.iter().any(|phrase| line.contains(phrase)))
     }
 
     pub(crate) fn named(key: &str) -> Option<&'static Known> {
         KNOWN.iter().find(|known| known.key == key)
     }
 
-    /// The row that a message comes from.
+    /// The entry that a log message stands for.
     pub fn of(message: Message) -> Option<&'static Known> {
         KNOWN.iter().find(|known| known.message() == message)
     }

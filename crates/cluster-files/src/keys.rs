@@ -14,30 +14,40 @@ use crate::Snapshot;
 /// The bits of a [`TableId`] below the keyspace.
 const TABLE_BITS: u32 = 36;
 
-/// The keyspace and the table of a key in a keyspace.
+/// TiKV encodes a key in groups of this many bytes. Each is padded with zeros, and followed by a
+/// marker: 0xFF minus the length of the padding. TiKV: `codec/bytes.rs`.
+const GROUP_BYTES: usize = 8;
+
+/// The keyspace and the table of an encoded key. `None` unless it is a table key in a keyspace.
 pub(crate) fn keyspace_and_table(key: &Key) -> Option<(u32, TableId)> {
+    // The table ID has eight bytes, with the sign bit flipped. The first group's marker, 0xFF,
+    // comes after three of them.
     let [b'x', a, b, c, b't', 0x80, 0, 0, 0xFF, rest @ ..] = key.bytes() else { return None };
+    let keyspace = u32::from_be_bytes([0, *a, *b, *c]);
     let table = rest.get(..5)?.iter().fold(0, |id, byte| id << 8 | u64::from(*byte));
-    (table >> TABLE_BITS == 0).then_some((u32::from_be_bytes([0, *a, *b, *c]), TableId(table)))
+    (table < 1 << TABLE_BITS).then_some((keyspace, TableId(table)))
 }
 
 fn prefix(keyspace: u32) -> Vec<u8> {
     [b"x", &keyspace.to_be_bytes()[1..]].concat()
 }
 
-/// Puts an encoded key into a keyspace. The encoding has groups of eight bytes, each followed by
-/// 0xFF less its padding. TiKV: `codec/bytes.rs`.
+/// Puts an encoded key into a keyspace. The prefix shifts all bytes, so the key is encoded anew.
 pub(crate) fn in_keyspace(keyspace: u32, key: &Key) -> Key {
     let mut raw = prefix(keyspace);
-    for group in key.bytes().chunks_exact(9) {
-        raw.extend(&group[..8_usize.saturating_sub(usize::from(0xFF - group[8]))]);
+    for group in key.bytes().chunks_exact(GROUP_BYTES + 1) {
+        let padding = usize::from(0xFF - group[GROUP_BYTES]);
+        raw.extend(&group[..GROUP_BYTES.saturating_sub(padding)]);
     }
+
+    // The last group always has padding, even if it has nothing else.
     let mut encoded = Vec::new();
-    for from in (0..=raw.len()).step_by(8) {
-        let group = &raw[from..raw.len().min(from + 8)];
+    for start in (0..=raw.len()).step_by(GROUP_BYTES) {
+        let group = &raw[start..raw.len().min(start + GROUP_BYTES)];
+        let padding = GROUP_BYTES - group.len();
         encoded.extend(group);
-        encoded.extend(std::iter::repeat_n(0, 8 - group.len()));
-        encoded.push(0xF7 + group.len() as u8);
+        encoded.extend(std::iter::repeat_n(0, padding));
+        encoded.push(0xFF - padding as u8);
     }
     Key::new(&encoded)
 }
@@ -46,22 +56,27 @@ impl Snapshot {
     /// The table that a key belongs to. Unlike [`Key::table`], it knows keyspaces.
     pub fn table_of(&self, key: &Key) -> Option<TableId> {
         key.table().or_else(|| {
-            let (keyspace, table) = keyspace_and_table(key)?;
+            let (keyspace, TableId(table)) = keyspace_and_table(key)?;
             match self.keyspace {
-                Some(only) => (keyspace == only).then_some(table),
-                None => Some(TableId((u64::from(keyspace) + 1) << TABLE_BITS | table.0)),
+                Some(only_keyspace) => (keyspace == only_keyspace).then_some(TableId(table)),
+                // Adding 1 keeps keyspace 0 apart from the tables outside any keyspace.
+                None => Some(TableId((u64::from(keyspace) + 1) << TABLE_BITS | table)),
             }
         })
     }
 
-    /// The keyspace of a table, and its ID there.
+    /// The keyspace of a table, and its ID there. This undoes the packing of [`Self::table_of`].
     pub fn keyspace_of(&self, table: TableId) -> (Option<u32>, TableId) {
-        match (table.0 >> TABLE_BITS).checked_sub(1).filter(|_| self.has_keyspaces) {
-            Some(keyspace) if self.keyspace.is_none() && keyspace >> 24 == 0 => {
-                (Some(keyspace as u32), TableId(table.0 & ((1 << TABLE_BITS) - 1)))
-            }
-            Some(_) | None => (self.keyspace, table),
+        let TableId(packed) = table;
+        let has_several_keyspaces = self.has_keyspaces && self.keyspace.is_none();
+        // The upper bits are the keyspace's ID, which has 24 bits, plus 1.
+        if has_several_keyspaces
+            && let Some(keyspace) = (packed >> TABLE_BITS).checked_sub(1)
+            && keyspace < 1 << 24
+        {
+            return (Some(keyspace as u32), TableId(packed & ((1 << TABLE_BITS) - 1)));
         }
+        (self.keyspace, table)
     }
 
     /// The first key of a table. That of the next ID is the first key after it.
@@ -74,21 +89,24 @@ impl Snapshot {
         self.key_of(table, Key::record_prefix)
     }
 
-    /// The ranges of keys with the definitions of these tables: those that begin with `m`, in each
-    /// of their keyspaces.
+    /// The key ranges that hold the schemas of these tables: the keys that begin with `m`, in each
+    /// of the tables' keyspaces.
     pub fn definitions(&self, tables: impl Iterator<Item = TableId>) -> Vec<(Key, Key)> {
-        let keyspaces: BTreeSet<Option<u32>> = tables.map(|id| self.keyspace_of(id).0).collect();
+        let keyspaces: BTreeSet<Option<u32>> =
+            tables.map(|id| self.keyspace_of(id)).map(|(keyspace, _)| keyspace).collect();
         let range = |keyspace: Option<u32>| {
             let prefix = keyspace.map(prefix).unwrap_or_default();
-            [b"m", b"n"].map(|first| Key::new(&[&prefix[..], first].concat())).into()
+            let key = |first_byte: &[u8]| Key::new(&[&prefix[..], first_byte].concat());
+            (key(b"m"), key(b"n"))
         };
         keyspaces.into_iter().map(range).collect()
     }
 
-    fn key_of(&self, table: TableId, key: fn(TableId) -> Key) -> Key {
+    /// Builds a key of a table with `make_key`, inside the table's keyspace if it has one.
+    fn key_of(&self, table: TableId, make_key: fn(TableId) -> Key) -> Key {
         match self.keyspace_of(table) {
-            (Some(keyspace), table) => in_keyspace(keyspace, &key(table)),
-            (None, table) => key(table),
+            (Some(keyspace), table) => in_keyspace(keyspace, &make_key(table)),
+            (None, table) => make_key(table),
         }
     }
 }

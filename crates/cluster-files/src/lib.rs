@@ -1,7 +1,9 @@
 //! Reads the files of a real cluster: the output of pd-ctl, SQL and TiUP, and logs.
 //!
-//! [`Reader`] takes them as people save them. [`Snapshot`] is what was understood, with each
-//! [`Problem`]. A snapshot can be masked and written again, for a ticket. Nothing here judges the
+//! Start at [`Reader`], which takes the files as people save them, and returns a [`Snapshot`] of
+//! what it understood. Each [`Problem`] in it is something missing or wrong in the input. For a
+//! ticket, a snapshot can be *masked* (`mask`), which replaces addresses, keys and names, and
+//! written as one *masked file* (`write`) that the reader accepts again. Nothing here judges the
 //! cluster: the crate `diagnosis` does.
 
 pub mod snapshot;

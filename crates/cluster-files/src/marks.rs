@@ -1,4 +1,4 @@
-//! The lines of a masked file that no tool of TiKV prints, such as `{"regionscope":…}`.
+//! The metadata lines of a masked file, `{"regionscope":…}`, for facts that no tool of TiKV prints.
 //! The names of the variants and fields, also those of [`Problem`], are part of the stored format.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -10,10 +10,10 @@ use crate::errors::Known;
 use crate::read::Stated;
 use crate::{Message, Problem, Sighting};
 
-/// The version of masked files. The first one had no mark.
+/// The version of the masked files that are written. Version 1 had no metadata lines.
 pub(crate) const FORMAT: u64 = 4;
 
-/// The first version with a mark. Later ones only add notices, messages and fields.
+/// The first version with metadata lines. Later ones only add problems, messages and fields.
 pub(crate) const FIRST_MARKED: u64 = 2;
 
 #[derive(Serialize, Deserialize)]
@@ -23,11 +23,13 @@ pub(crate) enum Mark {
     Format(u64),
     /// A problem of the original files that the masked file itself does not have.
     Notice(Problem),
+    /// The lines of one log that have a known message.
     Sighting(StoredSighting),
     /// The last line, so that a file that was cut never claims to be complete.
     End(Box<End>),
 }
 
+/// The fields of the snapshot that a masked file stores in its last line.
 #[derive(Serialize, Deserialize)]
 pub(crate) struct End {
     pub(crate) has_tombstones: bool,
@@ -43,11 +45,12 @@ pub(crate) struct End {
     pub(crate) unstarted_pd_members: BTreeSet<u64>,
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) shows_pd_leader: bool,
-    /// The state of each by its name.
+    /// The state of each TiUP node, by its ID.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) nodes: BTreeMap<String, String>,
 }
 
+/// A log match whose message is stored as a name and the ID of its store, Region or table.
 #[derive(Serialize, Deserialize)]
 pub(crate) struct StoredSighting {
     message: String,
@@ -60,8 +63,8 @@ pub(crate) struct StoredSighting {
     details: Vec<String>,
 }
 
-/// Each message about the store, Region or table with this ID, by its stored name. The common
-/// errors have their names in their table.
+/// Each message with its stored name. Those about a store, Region or table get this ID. The common
+/// errors are not here: they are stored under their keys.
 fn messages(id: u64) -> [(&'static str, Message); 25] {
     [
         ("store-not-found", Message::StoreNotFound(StoreId(id))),
@@ -93,20 +96,27 @@ fn messages(id: u64) -> [(&'static str, Message); 25] {
 }
 
 impl StoredSighting {
-    pub(crate) fn of(sighting: &Sighting) -> StoredSighting {
-        let Sighting { message, file, count, last_ms, log_end_ms, details } = sighting.clone();
-        let id = match (message, message.store(), message.region()) {
-            (Message::TiflashNotReady(TableId(id)), ..)
-            | (_, Some(StoreId(id)), _)
-            | (_, _, Some(RegionId(id))) => id,
-            (_, None, None) => 0,
+    pub(crate) fn of(log_match: &Sighting) -> StoredSighting {
+        let Sighting { message, file, count, last_ms, log_end_ms, details } = log_match.clone();
+        let id = if let Message::TiflashNotReady(TableId(id)) = message {
+            id
+        } else if let Some(StoreId(id)) = message.store() {
+            id
+        } else if let Some(RegionId(id)) = message.region() {
+            id
+        } else {
+            0
         };
-        let named = messages(id).into_iter().find(|(_, known)| *known == message);
-        let name = named.map(|(name, _)| name).or_else(|| Some(Known::of(message)?.key));
+
+        let name = match messages(id).into_iter().find(|(_, named)| *named == message) {
+            Some((name, _)) => Some(name),
+            None => Known::of(message).map(|error| error.key),
+        };
         let message = name.expect("each message has a name").to_owned();
         StoredSighting { message, id, file, count, last_ms, log_end_ms, details }
     }
 
+    /// `None` if the message's name is unknown.
     pub(crate) fn read(self) -> Option<Sighting> {
         let StoredSighting { message, id, file, count, last_ms, log_end_ms, details } = self;
         let message = match messages(id).into_iter().find(|(name, _)| *name == message) {

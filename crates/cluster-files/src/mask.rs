@@ -1,10 +1,9 @@
-//! Stand-ins for addresses, keys and names, so that a snapshot and all that is said of it can go
-//! into a ticket. The same cluster gets the same stand-ins each time.
+//! Masks a snapshot: replaces addresses, keys and names by placeholders, so that it and its
+//! diagnosis can go into a ticket. The same cluster gets the same placeholders each time.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::slice;
 
-use sim::placement::Rule;
 use sim::region::Key;
 use sim::tiup::host_and_port;
 use sim::{StoreId, TableId};
@@ -12,7 +11,7 @@ use sim::{StoreId, TableId};
 use crate::keys::{in_keyspace, keyspace_and_table};
 use crate::{Message, Problem, Snapshot, Store};
 
-/// Words in the ids of rules and their groups that PD and TiDB choose. Others are people's own.
+/// The words that PD and TiDB use in the IDs of rules and groups. Any other word is a user's.
 const WORDS: [&str; 13] = [
     "pd",
     "default",
@@ -29,37 +28,42 @@ const WORDS: [&str; 13] = [
     "partition",
 ];
 
-/// The shortest encoded key, in hexadecimal. No id is that long.
+/// The length of the shortest encoded key in hexadecimal. No ID is that long.
 const KEY: usize = 18;
 
-/// What stands for a store's address in a command, so that it is plain that it has to be replaced.
+/// The bytes that stay of a key in a keyspace: `x`, the keyspace's ID, and the first byte in it.
+const KEYSPACE_PREFIX_BYTES: usize = 5;
+
+/// The placeholder for a store's address in a command, which obviously has to be replaced.
 pub fn address(store: StoreId) -> String {
     format!("ADDRESS_OF_STORE_{store}")
 }
 
-/// What stands for the address of each store, in their order. Those on one machine keep a host in
-/// common, since labels may say otherwise.
+/// The masked address of each store, in the order of their IDs. Stores on one machine keep a
+/// common host, named after the first of them, since their labels may not show that.
 fn addresses(stores: &BTreeMap<StoreId, Store>) -> Vec<String> {
-    let mut first_on: BTreeMap<&str, StoreId> = BTreeMap::new();
-    let masked = stores.iter().map(|(id, store)| {
-        let parts = store.meta.address.rsplit_once(':');
-        match parts.and_then(|(host, port)| Some((host, port.parse::<u16>().ok()?))) {
-            Some((host, port)) => {
-                format!("HOST_OF_STORE_{}:{port}", first_on.entry(host).or_insert(*id))
-            }
-            None => address(*id),
+    let mut first_store_on: BTreeMap<&str, StoreId> = BTreeMap::new();
+    let mut masked = Vec::new();
+    for (id, store) in stores {
+        if let Some((host, port)) = store.meta.address.rsplit_once(':')
+            && let Ok(port) = port.parse::<u16>()
+        {
+            let first_store = first_store_on.entry(host).or_insert(*id);
+            masked.push(format!("HOST_OF_STORE_{first_store}:{port}"));
+        } else {
+            masked.push(address(*id));
         }
-    });
-    masked.collect()
+    }
+    masked
 }
 
 impl Snapshot {
-    /// The same cluster without anything that tells whose it is: addresses, the values of labels,
-    /// the names of tables and files, and keys. What keys have in common stays: their order and
-    /// their tables.
+    /// The same cluster without anything that identifies its owner: addresses, label values, the
+    /// names of tables and files, and keys. Keys keep their order and their tables.
     #[must_use]
     pub fn masked(mut self) -> Snapshot {
         self.cluster_name = None;
+        // The first two steps need the stores' real addresses.
         self.mask_recovery();
         self.mask_nodes();
         self.tombstone_nodes.clear();
@@ -67,72 +71,96 @@ impl Snapshot {
         self.mask_keys();
         self.mask_tables();
         self.mask_schedulers();
-        let groups = self.rules.iter().map(|rule| rule.group.id.clone());
-        let names: BTreeSet<String> =
-            groups.chain(self.rules.iter().map(|rule| rule.id.clone())).collect();
-        let own: Vec<&String> = names.iter().filter(|name| !is_usual(name)).collect();
-        for rule in &mut self.rules {
-            for name in [&mut rule.group.id, &mut rule.id] {
-                if let Ok(at) = own.binary_search(&&*name) {
-                    *name = format!("rule-{}", at + 1);
-                }
-            }
-        }
-        let mut files: Vec<String> = Vec::new();
-        let of_logs = self.sightings.iter_mut().map(|sighting| &mut sighting.file);
-        for file in self.problems.iter_mut().flat_map(files_of).chain(of_logs) {
-            let known = files.iter().position(|known| known == file);
-            let at = known.unwrap_or(files.len());
-            if known.is_none() {
-                files.push(file.clone());
-            }
-            *file = format!("file {}", at + 1);
-        }
-        self.sightings.sort();
+        self.mask_rule_names();
+        self.mask_file_names();
         self
     }
 
-    /// The members of PD, the addresses at which stores look for them, and TiUP's other nodes. One
-    /// on the machine of a store keeps a host in common with it.
-    fn mask_nodes(&mut self) {
-        let of_logs = self.sightings.iter().filter(|it| it.message == Message::PdConnectFailed);
-        let mut all = BTreeSet::from_iter(of_logs.flat_map(|it| it.details.clone()));
-        all.extend(self.pd_members.keys().chain(&self.listed_pd_members).cloned());
-        all.extend(self.nodes.keys().cloned());
-        let mask = |id: &String| {
-            let (host, port) = host_and_port(id);
-            let port = port.parse::<u16>().unwrap_or_default();
-            let store = self.stores.values().find(|it| host_and_port(&it.meta.address).0 == host);
-            match store {
-                Some(store) => format!("HOST_OF_STORE_{}:{port}", store.meta.id),
-                None => {
-                    let role = if self.nodes.contains_key(id) { "NODE" } else { "PD" };
-                    format!("HOST_OF_{role}_{}:{port}", all.iter().filter(|it| *it <= id).count())
+    /// Replaces the IDs that users gave to placement rules and groups by `rule-1`, `rule-2`, ...
+    fn mask_rule_names(&mut self) {
+        let groups = self.rules.iter().map(|rule| rule.group.id.clone());
+        let names: BTreeSet<String> =
+            groups.chain(self.rules.iter().map(|rule| rule.id.clone())).collect();
+        let user_names: Vec<&String> = names.iter().filter(|name| !is_usual(name)).collect();
+        for rule in &mut self.rules {
+            for name in [&mut rule.group.id, &mut rule.id] {
+                if let Ok(index) = user_names.binary_search(&&*name) {
+                    *name = format!("rule-{}", index + 1);
                 }
             }
+        }
+    }
+
+    /// Replaces the file names in problems and log matches by `file 1`, `file 2`, ...
+    fn mask_file_names(&mut self) {
+        let mut real_names: Vec<String> = Vec::new();
+        let log_files = self.sightings.iter_mut().map(|log_match| &mut log_match.file);
+        for file in self.problems.iter_mut().flat_map(files_of).chain(log_files) {
+            let index = real_names.iter().position(|name| name == file).unwrap_or_else(|| {
+                real_names.push(file.clone());
+                real_names.len() - 1
+            });
+            *file = format!("file {}", index + 1);
+        }
+        // The new names may sort differently.
+        self.sightings.sort();
+    }
+
+    /// Masks the addresses of PD's members, those that stores failed to reach PD at, and those of
+    /// TiUP's other nodes. A node on the machine of a store keeps a common host with it.
+    fn mask_nodes(&mut self) {
+        let failures =
+            self.sightings.iter().filter(|log_match| log_match.message == Message::PdConnectFailed);
+        let mut addresses: BTreeSet<String> =
+            failures.flat_map(|log_match| log_match.details.clone()).collect();
+        addresses.extend(self.pd_members.keys().chain(&self.listed_pd_members).cloned());
+        addresses.extend(self.nodes.keys().cloned());
+
+        let mask = |address: &String| {
+            let (host, port) = host_and_port(address);
+            let port = port.parse::<u16>().unwrap_or_default();
+            for store in self.stores.values() {
+                let (store_host, _) = host_and_port(&store.meta.address);
+                if store_host == host {
+                    return format!("HOST_OF_STORE_{}:{port}", store.meta.id);
+                }
+            }
+            let role = if self.nodes.contains_key(address) { "NODE" } else { "PD" };
+            let number = addresses.iter().filter(|other| *other <= address).count();
+            format!("HOST_OF_{role}_{number}:{port}")
         };
+
         let members = self.pd_members.iter().map(|(id, is_up)| (mask(id), *is_up)).collect();
         let listed = self.listed_pd_members.iter().map(mask).collect();
         let nodes = self.nodes.iter().map(|(id, state)| (mask(id), *state)).collect();
-        for sighting in &mut self.sightings {
-            if sighting.message == Message::PdConnectFailed {
-                sighting.details = sighting.details.iter().map(mask).collect();
+        for log_match in &mut self.sightings {
+            if log_match.message == Message::PdConnectFailed {
+                log_match.details = log_match.details.iter().map(mask).collect();
             }
         }
-        (self.pd_members, self.listed_pd_members, self.nodes) = (members, listed, nodes);
+        self.pd_members = members;
+        self.listed_pd_members = listed;
+        self.nodes = nodes;
     }
 
-    /// A table and its partitions keep a name in common, which has the table's ID if that is known.
+    /// Renames tables to `db.table_ID`. A table and its partitions keep a common name, which has
+    /// the table's ID if that is known, and otherwise that of the first partition.
     fn mask_tables(&mut self) {
-        let mut first: BTreeMap<(&str, &str), (bool, TableId)> = BTreeMap::new();
         let named =
             || self.table_names.keys().filter_map(|id| Some((*id, self.database_and_name(*id)?)));
+        // For each name, the least `(is_partition, id)`.
+        let mut best_ids: BTreeMap<(&str, &str), (bool, TableId)> = BTreeMap::new();
         for (id, name) in named() {
-            let rank = (self.partitions.contains_key(&id), id);
-            first.entry(name).and_modify(|known| *known = rank.min(*known)).or_insert(rank);
+            let candidate = (self.partitions.contains_key(&id), id);
+            let best = best_ids.entry(name).or_insert(candidate);
+            *best = candidate.min(*best);
         }
-        let tables: Vec<(TableId, TableId)> =
-            named().map(|(id, name)| (id, first[&name].1)).collect();
+        let mut tables = Vec::new();
+        for (id, name) in named() {
+            let (_, table) = best_ids[&name];
+            tables.push((id, table));
+        }
+
         for (id, table) in tables {
             let mut name = format!("db.table_{table}");
             if let Some(partition) = self.partitions.get_mut(&id) {
@@ -144,11 +172,11 @@ impl Snapshot {
         self.dotted_databases.clear();
     }
 
-    /// A scatter-range scheduler and its operators have the name of a range, often a table's.
+    /// Removes the range's name, often a table's, from scatter-range schedulers and operators.
     fn mask_schedulers(&mut self) {
-        let mask = |name: &str| match name.starts_with("scatter-range") {
-            true => "scatter-range".to_owned(),
-            false => name.to_owned(),
+        let mask = |name: &str| {
+            let masked = if name.starts_with("scatter-range") { "scatter-range" } else { name };
+            masked.to_owned()
         };
         if let Some(names) = &mut self.schedulers {
             *names = names.iter().map(|name| mask(name)).collect();
@@ -158,54 +186,34 @@ impl Snapshot {
         }
     }
 
-    /// What PD says of a recovery may have addresses, and the keys of Regions that it created.
+    /// Masks PD's output about a recovery, which may have addresses, and the keys of Regions that
+    /// it created.
     fn mask_recovery(&mut self) {
-        let masked = addresses(&self.stores);
-        let known = self.stores.values().map(|store| store.meta.address.clone());
-        let addresses: Vec<(String, String)> = known.zip(masked).collect();
-        let mask = |line: &mut String| {
-            for (address, masked) in addresses.iter().filter(|(address, _)| !address.is_empty()) {
-                *line = line.replace(address, masked);
-            }
-            let is_key = |word: &&str| {
-                KEY <= word.len() && word.bytes().all(|byte| byte.is_ascii_hexdigit())
-            };
-            let words = line.split(|c: char| !c.is_ascii_alphanumeric()).filter(is_key);
-            for key in words.map(str::to_owned).collect::<Vec<_>>() {
-                *line = line.replace(&key, "KEY");
-            }
-            let words = line.split(|c: char| !c.is_alphanumeric() && !"._-".contains(c));
-            for name in words.filter(is_name).map(str::to_owned).collect::<Vec<_>>() {
-                *line = line.replace(&name, "NAME");
-            }
-        };
+        let real_addresses = self.stores.values().map(|store| store.meta.address.clone());
+        let replacements: Vec<(String, String)> =
+            real_addresses.zip(addresses(&self.stores)).collect();
         for stage in &mut self.recovery {
-            mask(&mut stage.info);
-            let lines = stage.actions.values_mut().flatten();
-            lines.chain(&mut stage.details).for_each(&mask);
+            mask_recovery_line(&mut stage.info, &replacements);
+            for line in stage.actions.values_mut().flatten().chain(&mut stage.details) {
+                mask_recovery_line(line, &replacements);
+            }
         }
     }
 
-    /// Each value of a label becomes the label's name and a number.
+    /// Masks the stores' addresses and labels, and the label constraints of rules. Each label
+    /// value becomes the label's name and a number, such as `zone-2`.
     fn mask_stores(&mut self) {
-        let mut values: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
-        let of_stores = self.stores.values().flat_map(|store| &store.meta.labels);
-        for (label, value) in of_stores {
-            values.entry(label.clone()).or_default().insert(value.clone());
-        }
-        let constraints = self.rules.iter().flat_map(|rule| &rule.constraints);
-        for constraint in constraints.filter(|constraint| constraint.key != "engine") {
-            let of_label = values.entry(constraint.key.clone()).or_default();
-            of_label.extend(constraint.values.iter().cloned());
-        }
-        let mask = |label: &str, value: &mut String| {
-            let at = values.get(label).map(|values| values.range(..value.clone()).count());
-            if let Some(at) = at {
-                *value = format!("{label}-{}", at + 1);
+        let label_values = self.label_values();
+        let mask_label = |label: &str, value: &mut String| {
+            if let Some(values) = label_values.get(label) {
+                let index = values.range(..value.clone()).count();
+                *value = format!("{label}-{}", index + 1);
             }
         };
+
         let addresses = addresses(&self.stores);
         for (store, address) in self.stores.values_mut().zip(addresses) {
+            // The store's other addresses get the same host, and keep their ports.
             let host = address.rsplit_once(':').map_or(address.as_str(), |(host, _)| host);
             for other in [&mut store.peer_address, &mut store.node].into_iter().flatten() {
                 let port = other.rsplit_once(':').and_then(|(_, port)| port.parse::<u16>().ok());
@@ -213,34 +221,50 @@ impl Snapshot {
             }
             store.meta.address = address;
             for (label, value) in &mut store.meta.labels {
-                mask(label, value);
+                mask_label(label, value);
             }
         }
         for constraint in self.rules.iter_mut().flat_map(|rule| &mut rule.constraints) {
-            constraint.values.iter_mut().for_each(|value| mask(&constraint.key, value));
+            constraint.values.iter_mut().for_each(|value| mask_label(&constraint.key, value));
         }
     }
 
-    /// Each key becomes its place among those of the same table, or with the same first byte. The
-    /// first key of a table and of its rows stay, so that TiFlash covers the same Regions.
+    /// All values of each label, on stores and in the constraints of rules. Constraints on `engine`
+    /// are left out, as they identify nobody.
+    fn label_values(&self) -> BTreeMap<String, BTreeSet<String>> {
+        let mut values: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+        for (label, value) in self.stores.values().flat_map(|store| &store.meta.labels) {
+            values.entry(label.clone()).or_default().insert(value.clone());
+        }
+        let constraints = self.rules.iter().flat_map(|rule| &rule.constraints);
+        for constraint in constraints.filter(|constraint| constraint.key != "engine") {
+            let known_values = values.entry(constraint.key.clone()).or_default();
+            known_values.extend(constraint.values.iter().cloned());
+        }
+        values
+    }
+
+    /// Replaces each key of a Region or rule by its rank in its group: the keys of the same table,
+    /// or with the same first byte. That keeps the order of all keys.
     fn mask_keys(&mut self) {
-        let of_rule = |rule: &Rule| [rule.start.clone(), rule.end.clone()];
-        let of_regions = self.regions.iter().flat_map(|it| [it.start.clone(), it.end.clone()]);
-        let mut keys: Vec<Key> = of_regions.chain(self.rules.iter().flat_map(of_rule)).collect();
+        let region_keys = self.regions.iter().flat_map(|region| [&region.start, &region.end]);
+        let rule_keys = self.rules.iter().flat_map(|rule| [&rule.start, &rule.end]);
+        let mut keys: Vec<Key> = region_keys.chain(rule_keys).cloned().collect();
         keys.sort_unstable();
         keys.dedup();
-        let mut masks: Vec<Key> = Vec::with_capacity(keys.len());
-        let mut place = 0;
-        for (at, key) in keys.iter().enumerate() {
-            let group = |key: &Key| (self.table_of(key), kept(key, self.has_keyspaces).to_vec());
-            let is_same = |other: &Key| group(other) == group(key);
-            let is_next = at.checked_sub(1).is_some_and(|before| is_same(&keys[before]));
-            place = if is_next { place + 1 } else { 1 };
-            masks.push(mask(key, place, self.has_keyspaces));
+
+        let group = |key: &Key| (self.table_of(key), kept(key, self.has_keyspaces).to_vec());
+        let mut masked_keys: Vec<Key> = Vec::with_capacity(keys.len());
+        let mut rank = 0;
+        for (index, key) in keys.iter().enumerate() {
+            let continues_group = index > 0 && group(&keys[index - 1]) == group(key);
+            rank = if continues_group { rank + 1 } else { 1 };
+            masked_keys.push(mask(key, rank, self.has_keyspaces));
         }
+
         let replace = |key: &mut Key| {
-            let at = keys.binary_search(key).expect("all keys were collected");
-            *key = masks[at].clone();
+            let index = keys.binary_search(key).expect("all keys were collected");
+            *key = masked_keys[index].clone();
         };
         for region in &mut self.regions {
             replace(&mut region.start);
@@ -253,29 +277,62 @@ impl Snapshot {
     }
 }
 
-/// The bytes of a key outside tables that stay: the first, or a keyspace and the first in it.
+/// Masks one line of PD's output: first the stores' addresses, which `replacements` pairs with
+/// their placeholders, then anything that looks like a key, a host or a table.
+fn mask_recovery_line(line: &mut String, replacements: &[(String, String)]) {
+    for (address, masked) in replacements.iter().filter(|(address, _)| !address.is_empty()) {
+        *line = line.replace(address, masked);
+    }
+
+    let is_key =
+        |word: &&str| word.len() >= KEY && word.bytes().all(|byte| byte.is_ascii_hexdigit());
+    let keys = line.split(|c: char| !c.is_ascii_alphanumeric()).filter(is_key);
+    for key in keys.map(str::to_owned).collect::<Vec<_>>() {
+        *line = line.replace(&key, "KEY");
+    }
+
+    let words = line.split(|c: char| !c.is_alphanumeric() && !"._-".contains(c));
+    for name in words.filter(is_name).map(str::to_owned).collect::<Vec<_>>() {
+        *line = line.replace(&name, "NAME");
+    }
+}
+
+/// The bytes that masking keeps of a key outside any table: its first byte, after any keyspace.
 fn kept(key: &Key, has_keyspaces: bool) -> &[u8] {
     let bytes = key.bytes();
-    let length = if has_keyspaces && bytes.starts_with(b"x") { 5 } else { 1 };
+    let length = if has_keyspaces && bytes.starts_with(b"x") { KEYSPACE_PREFIX_BYTES } else { 1 };
     &bytes[..bytes.len().min(length)]
 }
 
-fn mask(key: &Key, place: u64, has_keyspaces: bool) -> Key {
-    let (keyspace, table) = match keyspace_and_table(key).filter(|_| has_keyspaces) {
-        Some((keyspace, table)) => (Some(keyspace), Some(table)),
-        None => (None, key.table()),
+/// Replaces a key by one that has only its prefix and `rank`, its position among the keys with that
+/// prefix. The first key of a table and of its rows stay, so that TiFlash covers the same Regions.
+fn mask(key: &Key, rank: u64, has_keyspaces: bool) -> Key {
+    let (keyspace, table) = match keyspace_and_table(key) {
+        Some((keyspace, table)) if has_keyspaces => (Some(keyspace), Some(table)),
+        Some(_) | None => (None, key.table()),
     };
-    let whole = |key: Key| keyspace.map_or_else(|| key.clone(), |it| in_keyspace(it, &key));
     let Some(table) = table else {
-        let kept = kept(key, has_keyspaces);
-        let is_all = key.is_empty() || has_keyspaces && kept.starts_with(b"x") && kept.len() < 5;
-        return if is_all { key.clone() } else { Key::new(&[kept, &place.to_be_bytes()].concat()) };
+        let prefix = kept(key, has_keyspaces);
+        let is_keyspace_bound =
+            has_keyspaces && prefix.starts_with(b"x") && prefix.len() < KEYSPACE_PREFIX_BYTES;
+        if key.is_empty() || is_keyspace_bound {
+            return key.clone();
+        }
+        return Key::new(&[prefix, &rank.to_be_bytes()].concat());
     };
-    let rows = whole(Key::record_prefix(table));
-    match key {
-        _ if *key == rows || *key == whole(Key::table_prefix(table)) => key.clone(),
-        _ if *key < rows => whole(Key::index(table, place)),
-        _ => whole(Key::record(table, place)),
+
+    let with_keyspace = |key: Key| match keyspace {
+        Some(keyspace) => in_keyspace(keyspace, &key),
+        None => key,
+    };
+    // A table's index keys come before its rows.
+    let first_row = with_keyspace(Key::record_prefix(table));
+    if *key == first_row || *key == with_keyspace(Key::table_prefix(table)) {
+        key.clone()
+    } else if *key < first_row {
+        with_keyspace(Key::index(table, rank))
+    } else {
+        with_keyspace(Key::record(table, rank))
     }
 }
 
@@ -283,15 +340,17 @@ fn mask(key: &Key, place: u64, has_keyspaces: bool) -> Key {
 fn is_name(word: &&str) -> bool {
     let parts = word.trim_matches('.').split('.');
     let has_letter = word.contains(char::is_alphabetic);
-    parts.count() >= if has_letter { 2 } else { 4 }
+    let min_parts = if has_letter { 2 } else { 4 };
+    parts.count() >= min_parts
 }
 
-/// Whether PD or TiDB has chosen this name, such as `table-45-r`.
+/// Whether PD or TiDB has chosen this name of a rule or group, such as `table-45-r`.
 fn is_usual(name: &str) -> bool {
     let is_number = |word: &str| word.bytes().all(|byte| byte.is_ascii_digit());
     name.split(['-', '_']).all(|word| WORDS.contains(&word) || is_number(word))
 }
 
+/// The file names in a problem, so that they can be masked.
 fn files_of(problem: &mut Problem) -> &mut [String] {
     match problem {
         Problem::CountTooHigh { place, .. }

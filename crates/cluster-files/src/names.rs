@@ -35,20 +35,21 @@ const RESERVED: &str = "accessible add all alter analyze and array as asc asensi
     year_month zerofill";
 
 impl Snapshot {
-    /// The name of a table; for a partition that of its table.
+    /// `database.table` for a table, and for each of its partitions.
     pub fn whole_table(&self, id: TableId) -> Option<&str> {
         let name = self.table_names.get(&id)?;
         let partition = self.partitions.get(&id);
-        let whole = partition.and_then(|partition| name.strip_suffix(partition)?.strip_suffix(' '));
-        Some(whole.unwrap_or(name))
+        let base_name =
+            partition.and_then(|partition| name.strip_suffix(partition)?.strip_suffix(' '));
+        Some(base_name.unwrap_or(name))
     }
 
-    /// A table by its name, or else by its ID.
+    /// What a report calls a table or partition: its name, or else its ID.
     pub fn name_of_table(&self, id: TableId, lang: Lang) -> String {
         self.table_names.get(&id).cloned().unwrap_or_else(|| text!(lang, "report-table", id))
     }
 
-    /// These tables by name, each once: a partition goes by the name of its table.
+    /// What a report calls these tables, without duplicates. A partition counts as its table.
     pub fn names_of(&self, ids: &[TableId], lang: Lang) -> Vec<String> {
         let name = |id: &TableId| {
             self.whole_table(*id).map_or_else(|| self.name_of_table(*id, lang), str::to_owned)
@@ -59,7 +60,8 @@ impl Snapshot {
 
     /// `TiKV 4 (10.0.1.4:20160)`, or `store 4` if it is not listed.
     pub fn described(&self, id: StoreId, lang: Lang) -> String {
-        match self.stores.get(&id).map(|store| &store.meta).filter(|it| !it.address.is_empty()) {
+        match self.stores.get(&id).map(|store| &store.meta).filter(|meta| !meta.address.is_empty())
+        {
             Some(meta) => format!("{} {id} ({})", meta.engine.name(), meta.address),
             None => text!(lang, "report-store", id),
         }
@@ -67,10 +69,12 @@ impl Snapshot {
 
     /// The database and the name of a table; for a partition those of its table.
     pub fn database_and_name(&self, id: TableId) -> Option<(&str, &str)> {
-        let whole = self.whole_table(id)?;
+        let full_name = self.whole_table(id)?;
         match self.dotted_databases.get(&id) {
-            Some(database) => Some((database, whole.strip_prefix(database)?.strip_prefix('.')?)),
-            None => whole.split_once('.'),
+            Some(database) => {
+                Some((database, full_name.strip_prefix(database)?.strip_prefix('.')?))
+            }
+            None => full_name.split_once('.'),
         }
     }
 
@@ -84,17 +88,20 @@ impl Snapshot {
 
     /// The IDs of the tables with this name, and of their partitions. Case does not matter.
     pub fn table_named(&self, database: Option<&str>, name: &str) -> Vec<TableId> {
-        let (database, name) = (database.map(str::to_lowercase), name.to_lowercase());
-        let is_meant = |id: &TableId| {
-            self.database_and_name(*id).is_some_and(|(its_database, its_name)| {
-                its_name.to_lowercase() == name
-                    && database.as_ref().is_none_or(|it| *it == its_database.to_lowercase())
-            })
+        let database = database.map(str::to_lowercase);
+        let name = name.to_lowercase();
+        let matches = |id: &TableId| {
+            let Some((table_database, table_name)) = self.database_and_name(*id) else {
+                return false;
+            };
+            table_name.to_lowercase() == name
+                && database.as_ref().is_none_or(|wanted| *wanted == table_database.to_lowercase())
         };
-        self.table_names.keys().copied().filter(is_meant).collect()
+        self.table_names.keys().copied().filter(matches).collect()
     }
 }
 
+/// Puts a name in backticks, unless SQL accepts it as it is.
 fn quoted(name: &str) -> String {
     let is_plain = name.starts_with(|c: char| c.is_ascii_alphabetic())
         && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_')

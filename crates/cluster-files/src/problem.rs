@@ -1,4 +1,4 @@
-//! What is missing or wrong in what was read, in words.
+//! What is missing or wrong in the input files, as opposed to the cluster, and how to say it.
 
 use std::fmt;
 
@@ -10,7 +10,7 @@ use crate::marks::{region_ids, store_ids};
 pub use crate::read::Kind;
 use crate::read::{FILES, LAYERS, UNPACKED_BYTES, ZIP_BYTES};
 
-/// Something that is missing, or that could not be read or believed. The variants stand in the
+/// Something in the input that is missing, unreadable or implausible. The variants are in the
 /// order of their importance. Masked files store the names of variants and fields.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
@@ -21,7 +21,7 @@ pub enum Problem {
         file: String,
         fault: ArchiveFault,
     },
-    /// A file was changed on its way, in a manner that cannot be undone with certainty.
+    /// A file was altered after it was saved, in a way that cannot be undone with certainty.
     Damaged {
         /// The first line where that shows.
         place: Place,
@@ -34,7 +34,7 @@ pub enum Problem {
     },
     NoStores,
     NoRegions,
-    /// A list has fewer entries than it says.
+    /// A list has fewer entries, `read`, than its field `count` says.
     CountTooHigh {
         of: ListOf,
         /// Where it begins.
@@ -61,16 +61,17 @@ pub enum Problem {
         /// How many ranges.
         count: usize,
     },
-    /// Of some Regions the ranges are not known: nobody can tell whether more are missing, or whose
-    /// tables they are.
+    /// Some Regions were given without key ranges, so it is unknown whether other Regions are
+    /// missing, and which tables these belong to.
     NoRanges {
         count: usize,
     },
-    /// Some Regions list the stores of their members, but not which of these vote.
+    /// Some Regions list the stores of their peers, but not which peers vote.
     NoRoles {
         count: usize,
     },
-    /// Some Regions have a shape that cannot show their leaders, or their down and pending peers.
+    /// Some Regions were given in a form that cannot show leaders, or down and pending peers.
+    #[serde(rename = "no-marks")]
     NoMarks {
         count: usize,
     },
@@ -80,17 +81,17 @@ pub enum Problem {
     },
     /// Without the stores' `REGION_COUNT`, nothing shows that `tikv_region_peers` has all rows.
     UncheckedRows,
-    /// Regions have members on stores that no list names: Tombstones, or stores that were erased.
+    /// Regions have peers on stores that no list names: Tombstones, or stores that were erased.
     UnknownStores {
         #[serde(with = "store_ids")]
         stores: Vec<StoreId>,
     },
-    /// The same where the Tombstones were listed, too: PD has no record of these stores.
+    /// Regions have peers on stores that are not even among the Tombstones: PD has no record.
     ErasedStores {
         #[serde(with = "store_ids")]
         stores: Vec<StoreId>,
     },
-    /// PD's leader may be new, and has not heard from everybody yet.
+    /// PD's leader may be new, and not have heard from every store and Region yet.
     NewLeader {
         /// The stores that it shows as Disconnected, and that may run all the same.
         #[serde(with = "store_ids")]
@@ -98,11 +99,11 @@ pub enum Problem {
         /// How many Regions have their majority, and have not reported.
         regions: usize,
     },
-    /// Part of a file was left out at a limit.
+    /// A log had more different messages than the reader keeps.
     Dropped {
         file: String,
     },
-    /// Nobody gave the states of these stores, so they may be dead.
+    /// No file gives the states of these stores, so they may be dead.
     UnknownStates {
         #[serde(with = "store_ids")]
         stores: Vec<StoreId>,
@@ -128,7 +129,7 @@ pub enum Problem {
         #[serde(with = "store_ids")]
         stores: Vec<StoreId>,
     },
-    /// A store was described in different ways. The one with the latest heartbeat is used.
+    /// These stores were described in different ways. The latest heartbeat's description is used.
     StoresDiffer {
         #[serde(with = "store_ids")]
         stores: Vec<StoreId>,
@@ -138,8 +139,8 @@ pub enum Problem {
         #[serde(with = "region_ids")]
         regions: Vec<RegionId>,
     },
-    /// Two files are of different moments: Regions have changed in between. The newer ones are
-    /// used.
+    /// Two files were saved at different times, and Regions changed in between. The newer Regions
+    /// are used.
     TwoMoments {
         /// The older file, and the newer one.
         files: [String; 2],
@@ -177,6 +178,7 @@ pub enum Problem {
     },
 }
 
+/// What a list in the input is a list of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ListOf {
@@ -187,7 +189,7 @@ pub enum ListOf {
     Rules,
 }
 
-/// How a file was changed.
+/// How a file was altered after it was saved.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Cause {
@@ -201,13 +203,14 @@ pub enum Cause {
     Garbled,
 }
 
-/// The way in which an export has failed: the file has this in place of an answer.
+/// What a file has in place of the answer that was to be saved in it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ExportFault {
     Empty,
-    /// The beginning of one. Lists of stores, Regions, tables and rules have problems of their own.
+    /// Only the beginning of the answer. A cut list is reported as [`Problem::Cut`] instead.
     Cut,
+    /// A tool's error message.
     Error,
 }
 
@@ -224,7 +227,7 @@ pub enum ArchiveFault {
     /// It is a zip file that is too large to hold in memory.
     ZipTooLarge,
     TooManyFiles,
-    /// It has too many archives within each other.
+    /// It has too many nested archives.
     TooDeep,
 }
 
@@ -244,6 +247,7 @@ impl fmt::Display for Place {
 }
 
 impl Problem {
+    /// The sentence that describes the problem to the user.
     pub fn text(&self, lang: Lang) -> String {
         match self {
             Problem::Archive { file, fault } => fault.text(file, lang),
@@ -317,13 +321,14 @@ impl Problem {
                 text!(lang, "plan-which-store", file, stores = list(lang, stores))
             }
             Problem::NotUsed { kind, files } => {
-                let (count, files) = (files.len(), list(lang, files));
+                let count = files.len();
+                let files = list(lang, files);
                 text!(lang, "plan-not-used", count, files, kind = kind.name(lang))
             }
         }
     }
 
-    /// The command whose output would help most.
+    /// The command whose output would help most to resolve the problem.
     pub fn command(&self) -> Option<&'static str> {
         match self {
             Problem::NoStores
@@ -379,8 +384,8 @@ impl Problem {
         matches!(self, CountTooHigh { .. } | Cut { .. } | Unreadable { .. })
     }
 
-    /// Whether it leaves open which stores are alive, or which of them vote. A recovery cannot be
-    /// undone, and has to name every failed store.
+    /// Whether the problem leaves open which stores are alive, or which of them vote. That matters
+    /// because a recovery cannot be undone, and has to name every failed store.
     pub fn hides_stores(&self) -> bool {
         self.cuts(ListOf::Stores)
             || matches!(
@@ -394,8 +399,8 @@ impl Problem {
             )
     }
 
-    /// Whether stores or Regions may be missing, or dead without anybody knowing: then nobody can
-    /// say that no harm is done.
+    /// Whether stores or Regions may be missing from the input, or may have failed without the
+    /// input showing it. A diagnosis cannot call the cluster unharmed then.
     pub fn hides_harm(&self) -> bool {
         match self {
             Problem::CountTooHigh { .. } | Problem::Cut { .. } | Problem::Unreadable { .. } => {
@@ -416,7 +421,7 @@ impl Problem {
             | Problem::ReportedDown { .. }
             | Problem::OtherCounts { .. }
             | Problem::RegionsDiffer { .. } => true,
-            // The entries that the damage has cost are a problem of their own.
+            // Entries that were lost to the damage are reported as a problem of their own.
             Problem::Damaged { .. }
             | Problem::FailedExport { .. }
             | Problem::Dropped { .. }
@@ -463,6 +468,7 @@ impl ListOf {
 }
 
 impl Kind {
+    /// How a report describes a file with this kind of content.
     pub fn name(self, lang: Lang) -> &'static str {
         lang.text(match self {
             Kind::Empty => "plan-kind-empty",

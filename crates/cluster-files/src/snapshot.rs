@@ -12,8 +12,11 @@ use sim::{PeerId, RegionId, StoreId, TableId};
 
 use crate::{Problem, Sighting};
 
-/// PD's default, where neither a rule nor a Region tells.
+/// PD's default, used if there is neither a rule nor a Region to go by.
 const MAX_REPLICAS: u64 = 3;
+
+/// How many Regions are enough to tell the usual number of voters.
+const SAMPLED_REGIONS: usize = 1_000;
 
 /// A real cluster as PD described it at one moment, as far as it was given.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -41,8 +44,8 @@ pub struct Snapshot {
     /// The latest heartbeat of a store, in Unix milliseconds, if its time zone is known.
     pub now_ms: Option<u64>,
     /// The Regions in the order of their keys. None overlaps another: of those that did, the one
-    /// with the newer epoch is left, as in PD. At the end stand those of which only the members
-    /// were given; their keys are empty, and so is [`Snapshot::with_ranges`] without them.
+    /// with the newer epoch is kept, as in PD. Regions of which only the peers were given come
+    /// last, with empty keys. [`Snapshot::with_ranges`] leaves them out.
     pub regions: Vec<Region>,
     /// How many Regions at the end have no range, since it was not given.
     pub without_range: usize,
@@ -63,13 +66,13 @@ pub struct Snapshot {
     pub has_keyspaces: bool,
     /// The keyspace of all tables, if they are in one.
     pub keyspace: Option<u32>,
-    /// The names of tables, such as `shop.orders`. That of a partition follows a blank.
+    /// The names of tables, such as `shop.orders`, and of partitions, such as `shop.orders p0`.
     pub table_names: BTreeMap<TableId, String>,
-    /// The databases whose names contain a dot. Other names of tables split at their first dot.
+    /// The database of each table, if its name has a dot. Other names split at their first dot.
     pub dotted_databases: BTreeMap<TableId, String>,
-    /// The names of partitions alone, such as `p0`. Each has an id like a table.
+    /// The names of partitions alone, such as `p0`. Each has an ID like a table.
     pub partitions: BTreeMap<TableId, String>,
-    /// How many TiFlash replicas each table shall have.
+    /// How many TiFlash replicas each table is configured to have.
     pub tiflash_replicas: BTreeMap<TableId, u64>,
     /// The `LOCATION LABELS` of the tables that have any.
     pub tiflash_labels: BTreeMap<TableId, Vec<String>>,
@@ -89,8 +92,9 @@ pub struct Snapshot {
     pub operators: Option<BTreeMap<RegionId, String>>,
     /// The modeled messages in the logs, and the errors of tools, sorted.
     pub sightings: Vec<Sighting>,
+    /// How many files had log lines of TiKV, PD or TiDB.
     pub logs_read: usize,
-    /// How far the logs of replicas are, as `tikv-ctl` printed on their stores.
+    /// The position of each replica's Raft log, as `tikv-ctl` printed it on its store.
     pub logs: BTreeMap<(RegionId, StoreId), LogPosition>,
     /// What `unsafe remove-failed-stores show` printed, stage by stage.
     pub recovery: Vec<RecoveryStage>,
@@ -101,9 +105,9 @@ pub struct Snapshot {
 /// A store as PD shows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Store {
-    /// Its id, address, engine and labels.
+    /// Its ID, address, engine and labels.
     pub meta: StoreMeta,
-    /// PD's `state_name`; `None` if it was not given, and so nobody knows whether the store lives.
+    /// PD's `state_name`. `None` if it is unknown, and with it whether the store is alive.
     pub status: Option<StoreStatus>,
     /// The release that it runs, such as `8.5.2`; empty if it was not given.
     pub version: String,
@@ -123,7 +127,7 @@ pub struct Store {
     /// Whether its `engine` is neither TiKV nor TiFlash with storage, such as `tiflash_compute`.
     /// Its engine counts as TiFlash then.
     pub is_compute: bool,
-    /// Whether its labels were given, or that it has none.
+    /// Whether its labels are known, even if there are none.
     pub has_labels: bool,
     /// Its disk. SQL has no used size, so the size of its Regions stands in.
     pub space: Option<DiskSpace>,
@@ -199,7 +203,7 @@ pub struct Config {
     pub is_dr_auto_sync: Option<bool>,
 }
 
-/// How far a replica's log is: what PD compares to choose who becomes the leader by force.
+/// The position of a replica's Raft log, which PD compares to choose a force leader.
 /// PD: `isRaftStale`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct LogPosition {
@@ -222,31 +226,38 @@ pub struct RecoveryStage {
     pub time: String,
     /// What each store was told to do.
     pub actions: BTreeMap<StoreId, Vec<String>>,
-    /// What else there is to say, such as `Failed stores 4, 7`.
+    /// Further lines, such as `Failed stores 4, 7`.
     pub details: Vec<String>,
 }
 
 impl Snapshot {
+    /// The Regions whose key ranges are known, in the order of their keys.
     pub fn with_ranges(&self) -> &[Region] {
         &self.regions[..self.regions.len() - self.without_range]
     }
 
-    /// How many voters a Region shall have: as PD's own rule says, or else as most Regions have.
+    /// How many voters a Region should have: the count in PD's default rule, or else the most
+    /// common number in a sample of the Regions.
     pub fn max_replicas(&self) -> u64 {
-        let rule = self.rules.iter().find(|rule| rule.name() == ("pd", "default"));
-        let mut counts: BTreeMap<u64, usize> = BTreeMap::new();
-        // A thousand of them tell it.
-        for region in self.regions.iter().step_by(1 + self.regions.len() / 1_000) {
-            let votes =
-                |peer: &&Peer| matches!(peer.role, PeerRole::Voter | PeerRole::IncomingVoter);
-            *counts.entry(region.peers.iter().filter(votes).count() as u64).or_default() += 1;
-        }
-        let most = || counts.iter().max_by_key(|(_, regions)| **regions).map(|(voters, _)| *voters);
-        rule.map(|rule| rule.count).or_else(most).filter(|count| 0 < *count).unwrap_or(MAX_REPLICAS)
+        let default_rule = self.rules.iter().find(|rule| rule.name() == ("pd", "default"));
+        let count = default_rule.map(|rule| rule.count).or_else(|| self.usual_voter_count());
+        count.filter(|count| *count > 0).unwrap_or(MAX_REPLICAS)
     }
 
-    /// Whether every store and every Region is there. Where it is not, harm may be where nobody
-    /// looked.
+    /// The most common number of voters in a sample of the Regions. `None` without any Region.
+    fn usual_voter_count(&self) -> Option<u64> {
+        let is_voter =
+            |peer: &&Peer| matches!(peer.role, PeerRole::Voter | PeerRole::IncomingVoter);
+        let mut regions_by_voters: BTreeMap<u64, usize> = BTreeMap::new();
+        for region in self.regions.iter().step_by(1 + self.regions.len() / SAMPLED_REGIONS) {
+            let voters = region.peers.iter().filter(is_voter).count() as u64;
+            *regions_by_voters.entry(voters).or_default() += 1;
+        }
+        let (voters, _) = regions_by_voters.iter().max_by_key(|(_, regions)| **regions)?;
+        Some(*voters)
+    }
+
+    /// Whether every store and every Region is known. If not, the missing part may hide harm.
     pub fn is_complete(&self) -> bool {
         !self.problems.iter().any(Problem::hides_harm)
     }

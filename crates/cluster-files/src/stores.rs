@@ -1,4 +1,4 @@
-//! What can be expected of each store.
+//! Questions about a snapshot's stores: which are silent, and which release they run.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,42 +11,46 @@ impl Snapshot {
     /// The stores that PD does not hear from. An Offline store keeps that state when it dies, so
     /// its heartbeat decides. PD: `BuildStoreInfo`.
     pub fn unheard(&self) -> BTreeSet<StoreId> {
-        let is_unheard = |store: &&Store| match store.status {
+        let is_silent = |store: &&Store| match store.status {
             Some(StoreStatus::Disconnected | StoreStatus::Down) => true,
             Some(StoreStatus::Offline) => store.is_destroyed || self.is_heard(store) == Some(false),
             Some(StoreStatus::Up | StoreStatus::Tombstone) | None => false,
         };
-        self.stores.values().filter(is_unheard).map(|store| store.meta.id).collect()
+        self.stores.values().filter(is_silent).map(|store| store.meta.id).collect()
     }
 
     /// Whether a store's heartbeat is recent; `None` if the files do not tell. They have no time of
     /// their own, so the heartbeats of the stores that are Up stand for the present.
     pub fn is_heard(&self, store: &Store) -> Option<bool> {
-        let up = self.stores.values().filter(|store| store.status == Some(StoreStatus::Up));
-        let now = up.filter_map(|store| store.last_heartbeat).max()?;
+        let up_stores = self.stores.values().filter(|store| store.status == Some(StoreStatus::Up));
+        let now = up_stores.filter_map(|store| store.last_heartbeat).max()?;
         Some(now.saturating_sub(store.last_heartbeat?) <= DISCONNECTED_AFTER)
     }
 
     /// Whether the cluster is older than this major and minor version; `None` if unknown.
     pub fn is_before(&self, version: (u32, u32)) -> Option<bool> {
-        let mut numbers = self.version()?.split('.').map(|number| number.parse::<u32>().ok());
-        Some((numbers.next()??, numbers.next()??) < version)
+        let mut parts = self.version()?.split('.');
+        let major: u32 = parts.next()?.parse().ok()?;
+        let minor: u32 = parts.next()?.parse().ok()?;
+        Some((major, minor) < version)
     }
 
-    /// The release that most TiKV stores run, or the one that stands for it. `None` if it is not
+    /// The simulated release for the version that most TiKV stores run. `None` if that is not
     /// known, or too old to be simulated.
     pub fn release(&self) -> Option<Release> {
         Release::from_name(self.version()?)
     }
 
-    /// What to call a release: as the cluster does, if it is its own. Patch releases that behave
-    /// alike are simulated as one.
+    /// What to call a simulated release: the cluster's own version if the release stands for it.
+    /// The two may differ, because patch releases that behave alike are simulated as one.
     pub fn name_of(&self, release: Release) -> &str {
-        let own = self.version().filter(|_| self.release() == Some(release));
-        own.unwrap_or_else(|| release.name())
+        match self.version() {
+            Some(version) if self.release() == Some(release) => version,
+            Some(_) | None => release.name(),
+        }
     }
 
-    /// What most TiKV stores run; `None` if it is not known.
+    /// The version that most TiKV stores run; `None` if it is not known.
     pub fn version(&self) -> Option<&str> {
         let tikv = self.stores.values().filter(|store| store.meta.engine == Engine::TiKv);
         let mut counts: BTreeMap<&str, usize> = BTreeMap::new();

@@ -1,25 +1,25 @@
-//! A snapshot as a file that [`Reader`](crate::Reader) reads again: what PD and TiDB would print,
-//! one after the other.
+//! Writes a snapshot as one file that [`Reader`](crate::Reader) can read again. It imitates the
+//! output of PD and TiDB, and uses metadata lines for the facts that those do not print.
 
 use std::collections::BTreeSet;
 use std::io::{self, Write};
 
 use serde::Serialize;
 use serde_json::{Map, Value, json};
-use sim::PeerId;
 use sim::disk::DiskSpace;
 use sim::placement::{LabelConstraint, Rule};
 use sim::region::{Peer, PeerRole, Region};
 use sim::sorted::SortedSet;
 use sim::store::{Engine, StoreStatus};
+use sim::{PeerId, RegionId};
 
 use crate::marks::{End, FORMAT, Mark, StoredSighting};
 use crate::read::Stated;
 use crate::{LogPosition, Problem, RecoveryStage, Snapshot, Store};
 
 impl Snapshot {
-    /// Writes stores, Regions, placement rules and the stages of a recovery as PD gives them, then
-    /// tables. Lines of its own keep the notices and the other facts.
+    /// Writes stores, Regions, placement rules and the stages of a recovery as PD prints them, then
+    /// tables and Raft log positions. Metadata lines around them keep problems and other facts.
     ///
     /// # Errors
     /// If `out` cannot be written.
@@ -28,9 +28,13 @@ impl Snapshot {
         for problem in self.problems.iter().filter(|problem| is_of_the_files(problem)) {
             write_mark(out, Mark::Notice(shortened(problem.clone())))?;
         }
+
         write_list(out, "stores", self.stores.values().map(|store| self.store_json(store)))?;
-        let (regions, with_ranges) = (self.regions.iter().enumerate(), self.with_ranges().len());
-        write_list(out, "regions", regions.map(|(at, it)| self.region_json(it, at < with_ranges)))?;
+        let regions_with_ranges = self.with_ranges().len();
+        let regions = self.regions.iter().enumerate();
+        let regions =
+            regions.map(|(index, region)| self.region_json(region, index < regions_with_ranges));
+        write_list(out, "regions", regions)?;
         for rule in &self.rules {
             writeln!(out, "{}", rule_json(rule))?;
         }
@@ -38,15 +42,28 @@ impl Snapshot {
             writeln!(out, "{}", stage_json(stage))?;
         }
         self.write_tables(out)?;
+        self.write_log_positions(out)?;
+
+        for log_match in &self.sightings {
+            write_mark(out, Mark::Sighting(StoredSighting::of(log_match)))?;
+        }
+        write_mark(out, Mark::End(Box::new(self.end_line())))
+    }
+
+    /// Writes the replicas' Raft log positions as a tab-separated table.
+    fn write_log_positions(&self, out: &mut impl Write) -> io::Result<()> {
         writeln!(out, "REGION_ID\tSTORE_ID\tTERM\tLAST_INDEX\tCOMMIT_INDEX\tAPPLIED_INDEX")?;
-        for ((region, store), log) in &self.logs {
-            let LogPosition { term, last_index, commit, applied } = log;
+        for ((region, store), position) in &self.logs {
+            let LogPosition { term, last_index, commit, applied } = position;
             writeln!(out, "{region}\t{store}\t{term}\t{last_index}\t{commit}\t{applied}")?;
         }
-        for sighting in &self.sightings {
-            write_mark(out, Mark::Sighting(StoredSighting::of(sighting)))?;
-        }
-        let end = End {
+        Ok(())
+    }
+
+    /// The facts that have no place in PD's or TiDB's output, for the file's last line.
+    fn end_line(&self) -> End {
+        let nodes = self.nodes.iter().map(|(id, status)| (id.clone(), status.name().to_owned()));
+        End {
             has_tombstones: self.has_tombstones,
             has_tiflash_replicas: self.has_tiflash_replicas,
             has_all_rules: self.has_all_rules,
@@ -56,16 +73,17 @@ impl Snapshot {
             listed_pd_members: self.listed_pd_members.clone(),
             unstarted_pd_members: self.unstarted_pd_members.clone(),
             shows_pd_leader: self.shows_pd_leader,
-            nodes: self.nodes.iter().map(|(id, it)| (id.clone(), it.name().to_owned())).collect(),
-        };
-        write_mark(out, Mark::End(Box::new(end)))
+            nodes: nodes.collect(),
+        }
     }
 
+    /// Writes the name and the TiFlash replicas of each table as an SQL row in JSON.
     fn write_tables(&self, out: &mut impl Write) -> io::Result<()> {
         let ids = self.table_names.keys().chain(self.tiflash_replicas.keys());
         for id in ids.chain(self.tiflash_progress.keys()).collect::<BTreeSet<_>>() {
-            let (name, progress) = (self.database_and_name(*id), self.tiflash_progress.get(id));
-            let fraction = |bp: u64| format!("{}.{:04}", bp / 10_000, bp % 10_000);
+            let name = self.database_and_name(*id);
+            let progress = self.tiflash_progress.get(id);
+            let fraction = |points: u64| format!("{}.{:04}", points / 10_000, points % 10_000);
             let row = json!({
                 "TABLE_ID": id.0,
                 "TABLE_SCHEMA": name.map(|(database, _)| database),
@@ -73,25 +91,28 @@ impl Snapshot {
                 "PARTITION_NAME": self.partitions.get(id),
                 "REPLICA_COUNT": self.tiflash_replicas.get(id),
                 "LOCATION_LABELS": self.tiflash_labels.get(id).map(|labels| labels.join(",")),
-                "AVAILABLE": progress.map(|it| it.is_available),
-                "PROGRESS": progress.map(|it| fraction(it.progress_bp)),
+                "AVAILABLE": progress.map(|progress| progress.is_available),
+                "PROGRESS": progress.map(|progress| fraction(progress.progress_bp)),
             });
             writeln!(out, "{row}")?;
         }
         Ok(())
     }
 
+    /// A Region as `pd-ctl region` prints it. `has_range` says that its keys and epoch are known.
     fn region_json(&self, region: &Region, has_range: bool) -> RegionJson {
-        let id = region.id.0;
-        let is_guessed = !has_range
+        let RegionId(id) = region.id;
+        // If only the stores of its peers were given, do not write guessed roles as facts.
+        let has_only_stores = !has_range
             && region.peers.iter().all(|peer| peer.id == PeerId(0))
             && self.problems.iter().any(|problem| matches!(problem, Problem::NoRoles { .. }));
-        if is_guessed {
+        if has_only_stores {
             let peer_stores = region.peers.iter().map(|peer| peer.store.0).collect();
             return RegionJson { id, peer_stores, ..RegionJson::default() };
         }
-        let marked = |marks: &SortedSet<PeerId>| -> Vec<PeerJson> {
-            let peers = region.peers.iter().filter(|peer| marks.contains(&peer.id));
+
+        let peers_among = |ids: &SortedSet<PeerId>| -> Vec<PeerJson> {
+            let peers = region.peers.iter().filter(|peer| ids.contains(&peer.id));
             peers.map(|peer| self.peer_json(peer)).collect()
         };
         let leader = self.leaders.get(&region.id).and_then(|leader| region.peer(*leader));
@@ -105,18 +126,19 @@ impl Snapshot {
             peer_stores: Vec::new(),
             peers: region.peers.iter().map(|peer| self.peer_json(peer)).collect(),
             leader: leader.map(|peer| self.peer_json(&peer)),
-            down_peers: marked(&self.down_peers)
+            down_peers: peers_among(&self.down_peers)
                 .into_iter()
                 .map(|peer| DownJson {
                     down_seconds: self.down_seconds.get(&PeerId(peer.id)).copied(),
                     peer,
                 })
                 .collect(),
-            pending_peers: marked(&self.pending_peers),
+            pending_peers: peers_among(&self.pending_peers),
             approximate_size: self.unreported.contains(&region.id).then_some(0),
         }
     }
 
+    /// A peer as PD prints it. `role` is kvproto's number, which is left out for a voter.
     fn peer_json(&self, peer: &Peer) -> PeerJson {
         PeerJson {
             role_name: peer.role.name(),
@@ -133,31 +155,47 @@ impl Snapshot {
         }
     }
 
+    /// A store as `pd-ctl store` prints it. The fields `engine_assumed`, `local_heartbeat_ms` and
+    /// `tiup_node` are not PD's: they keep what was learned from other sources.
     fn store_json(&self, store: &Store) -> Value {
         let meta = &store.meta;
-        let engine = if store.is_compute { "tiflash_compute" } else { "tiflash" };
-        let tiflash = (meta.engine == Engine::TiFlash).then_some(("engine", engine));
-        let labels = meta.labels.iter().map(|(key, value)| (key.as_str(), value.as_str()));
-        let label = |(key, value)| json!({ "key": key, "value": value });
-        let heartbeat =
-            |has_zone| store.last_heartbeat.filter(|_| self.now_ms.is_some() == has_zone);
+        let label = |key: &str, value: &str| json!({ "key": key, "value": value });
+        let mut labels = Vec::new();
+        if meta.engine == Engine::TiFlash {
+            labels.push(label(
+                "engine",
+                if store.is_compute { "tiflash_compute" } else { "tiflash" },
+            ));
+        }
+        labels.extend(meta.labels.iter().map(|(key, value)| label(key, value)));
+
+        // Without `now_ms`, the heartbeats came from SQL, and have no time zone.
+        let (heartbeat_ms, local_heartbeat_ms) = match self.now_ms {
+            Some(_) => (store.last_heartbeat, None),
+            None => (None, store.last_heartbeat),
+        };
         let fields = json!({
             "id": meta.id.0,
             "address": meta.address,
-            "labels": tiflash.into_iter().chain(labels).map(label).collect::<Value>(),
+            "labels": Value::Array(labels),
             "engine_assumed": (!store.has_labels).then_some(true),
             "version": store.version,
-            "last_heartbeat": heartbeat(true).map(|millis| millis.saturating_mul(1_000_000)),
-            "local_heartbeat_ms": heartbeat(false),
+            "last_heartbeat": heartbeat_ms.map(|millis| millis.saturating_mul(1_000_000)),
+            "local_heartbeat_ms": local_heartbeat_ms,
             "start_timestamp": store.started_ms.map(|millis| millis / 1_000),
             "peer_address": store.peer_address,
             "tiup_node": store.node,
             "physically_destroyed": store.is_destroyed.then_some(true),
             "state_name": store.status.map(StoreStatus::name),
         });
-        let size = |mib: fn(DiskSpace) -> u64| store.space.map(|it| format!("{}MiB", mib(it)));
-        let capacity =
-            if store.is_unreported { Some("0B".to_owned()) } else { size(|it| it.capacity_mib) };
+
+        let size =
+            |mib: fn(DiskSpace) -> u64| store.space.map(|space| format!("{}MiB", mib(space)));
+        let capacity = if store.is_unreported {
+            Some("0B".to_owned())
+        } else {
+            size(|space| space.capacity_mib)
+        };
         let status = json!({
             "capacity": capacity,
             "is_busy": store.is_busy.then_some(true),
@@ -171,12 +209,12 @@ impl Snapshot {
     }
 }
 
-fn write_mark(out: &mut impl Write, mark: Mark) -> io::Result<()> {
-    writeln!(out, r#"{{"regionscope":{}}}"#, serde_json::to_string(&mark)?)
+fn write_mark(out: &mut impl Write, line: Mark) -> io::Result<()> {
+    writeln!(out, r#"{{"regionscope":{}}}"#, serde_json::to_string(&line)?)
 }
 
-/// Whether only the original files show a problem. The others are found again when the written file
-/// is read, and go away when more files are added to it.
+/// Whether a problem has to be stored, because only the original files show it. The others are
+/// found again when the written file is read, and go away when more files are added to it.
 fn is_of_the_files(problem: &Problem) -> bool {
     match problem {
         Problem::Archive { .. }
@@ -213,10 +251,11 @@ fn is_of_the_files(problem: &Problem) -> bool {
     }
 }
 
-/// The reader takes no single value with as many IDs as a large cluster has Regions.
+/// Shortens a problem's list of Regions, since the reader limits the size of a single JSON value.
 fn shortened(mut problem: Problem) -> Problem {
+    const MAX_REGIONS: usize = 100_000;
     if let Problem::RegionsDiffer { regions } | Problem::Outdated { regions } = &mut problem {
-        regions.truncate(100_000);
+        regions.truncate(MAX_REGIONS);
     }
     problem
 }
@@ -228,14 +267,14 @@ fn write_list(
     entries: impl ExactSizeIterator<Item = impl Serialize>,
 ) -> io::Result<()> {
     write!(out, r#"{{"count":{},"{name}":["#, entries.len())?;
-    for (at, entry) in entries.enumerate() {
-        writeln!(out, "{}", if at == 0 { "" } else { "," })?;
+    for (index, entry) in entries.enumerate() {
+        writeln!(out, "{}", if index == 0 { "" } else { "," })?;
         out.write_all(&serde_json::to_vec(&entry)?)?;
     }
     writeln!(out, "\n]}}")
 }
 
-/// Regions have types of their own, because a `Value` allocates for every field.
+/// A Region in PD's JSON. It has a type of its own, because a `Value` allocates for every field.
 #[derive(Default, Serialize)]
 struct RegionJson {
     id: u64,
@@ -295,9 +334,11 @@ fn without_nulls(mut object: Value) -> Value {
     object
 }
 
+/// A rule inside its group, so that the group's settings are written, too.
 fn rule_json(rule: &Rule) -> Value {
-    let constraint =
-        |it: &LabelConstraint| json!({ "key": it.key, "op": it.op.name(), "values": it.values });
+    let constraint = |LabelConstraint { key, op, values }: &LabelConstraint| {
+        json!({ "key": key, "op": op.name(), "values": values })
+    };
     json!({
         "group_id": rule.group.id,
         "group_index": rule.group.index,

@@ -1,4 +1,5 @@
-//! The card that a learner keeps of a lesson.
+//! A lesson's command card: a cheat sheet of the *real* commands that it teaches, which are those
+//! that also work in a real cluster.
 
 use scenario::{Request, Scenario, Text, is_real};
 
@@ -6,26 +7,28 @@ use scenario::{Request, Scenario, Text, is_real};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Card {
     pub title: Text,
-    /// Each command as the lesson first uses it, and what it does.
+    /// Each command as the lesson first uses it, with its description.
     pub commands: Vec<(String, Text)>,
 }
 
 impl Card {
-    /// Collects them from the steps and the solution.
+    /// Collects the commands from the lesson's steps and its solution.
     pub fn of(lesson: &Scenario) -> Card {
         let mut commands: Vec<(String, Text)> = Vec::new();
         for request in lesson.real_commands_with_solution() {
             let Some(syntax) = request.syntax() else { continue };
-            let meaning = Text::of(|lang| lang.text(syntax.help).to_owned());
-            if commands.iter().all(|(_, known)| *known != meaning) {
-                commands.push((as_written(&request, lesson), meaning));
+            let description = Text::of(|lang| lang.text(syntax.help).to_owned());
+            // Commands of one kind share their description.
+            if commands.iter().all(|(_, listed)| *listed != description) {
+                commands.push((as_written(&request, lesson), description));
             }
         }
         Card { title: lesson.title.clone(), commands }
     }
 }
 
-/// The author's own line, which has the names and flags that the simulation needs no more.
+/// The request as the author wrote it, with the names and flags that parsing drops. Falls back to
+/// printing the request.
 fn as_written(request: &Request, lesson: &Scenario) -> String {
     let mut lines = lesson.steps.iter().flat_map(|step| &step.lines);
     match lines.find(|line| line.request == *request && is_real(&line.written)) {

@@ -1,4 +1,5 @@
-//! Checks that a lesson or drill works, by playing it.
+//! Checks that a lesson or drill works, by playing it. A *flaw* is an author's mistake, such as a
+//! `solution` step that does not solve the exercise, or a `mistake` step that does.
 
 use scenario::story::Exercise;
 use scenario::{Request, Run, RunInput, Scenario, Step, Target, Text};
@@ -16,32 +17,39 @@ const IDLE_MS: u64 = 40 * MINUTE;
 /// The number of other variants whose solutions are tried. A single one can fit by chance.
 const OTHER_VARIANTS: usize = 3;
 
+/// How many of the following variants are searched for a different solution.
+const SEARCHED_VARIANTS: u32 = 20;
+
+/// An author's mistake in a lesson file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Flaw {
-    /// The line of the file that it is about, from 1.
+    /// The line number in the file, from 1.
     pub line: usize,
-    /// The first variant that has it.
+    /// The first variant that has the flaw.
     pub variant: u32,
     pub message: Text,
 }
 
-/// The flaws of a lesson in these variants. A line's flaws are reported for one variant only.
+/// The flaws of a lesson in these variants, sorted by line. A line's flaws are reported for one
+/// variant only.
 pub fn check(lesson: &Lesson, variants: &[u32]) -> Vec<Flaw> {
-    let mut findings: Vec<Flaw> = Vec::new();
-    for variant in variants.iter().copied().take(if lesson.varies() { usize::MAX } else { 1 }) {
+    let max_variants = if lesson.varies() { usize::MAX } else { 1 };
+    let mut flaws: Vec<Flaw> = Vec::new();
+    for variant in variants.iter().copied().take(max_variants) {
         let mut checker = Checker { lesson, variant, findings: Vec::new() };
         match lesson.scenario(variant) {
             Ok(scenario) => checker.check(&scenario),
             Err(error) => checker.report(error.line, |lang| error.problem.text(lang)),
         }
-        checker.findings.retain(|new| findings.iter().all(|known| known.line != new.line));
-        findings.append(&mut checker.findings);
+        checker.findings.retain(|flaw| flaws.iter().all(|earlier| earlier.line != flaw.line));
+        flaws.append(&mut checker.findings);
     }
-    findings.order_by_key(|finding| finding.line);
-    findings
+    flaws.order_by_key(|flaw| flaw.line);
+    flaws
 }
 
-/// Names the right cause, types the lines of a step where the task begins, and lets them settle.
+/// Plays `step` as a learner's attempt at the exercise: names the correct cause (the scenario's
+/// ID), issues the step's lines, and runs on until the attempt can be judged.
 pub(crate) fn play(scenario: &Scenario, step: &Step) -> Run {
     let mut run = Run::at_task(scenario.clone());
     run.perform(RunInput::NameCause(scenario.id.clone()));
@@ -65,7 +73,7 @@ fn requests(step: &Step) -> Vec<&Request> {
     step.lines.iter().map(|line| &line.request).collect()
 }
 
-/// The check of one variant.
+/// Collects the flaws of one variant.
 struct Checker<'a> {
     lesson: &'a Lesson,
     variant: u32,
@@ -77,17 +85,19 @@ impl Checker<'_> {
         self.findings.push(Flaw { line, variant: self.variant, message: Text::of(message) });
     }
 
-    /// The first line of the file that contains a text and begins with a keyword.
+    /// The number of the file's first line that begins with `keyword` and contains `text`, or 1.
     fn line_of(&self, keyword: &str, text: &str) -> usize {
         let mut lines = self.lesson.source().lines();
-        let is_meant = |line: &str| line.trim_start().starts_with(keyword) && line.contains(text);
-        lines.position(is_meant).map_or(1, |index| index + 1)
+        let is_match = |line: &str| line.trim_start().starts_with(keyword) && line.contains(text);
+        lines.position(is_match).map_or(1, |index| index + 1)
     }
 
+    /// The line number of the step's first command or wait, or else of the first `keyword` line.
     fn line_of_step(&self, step: &Step, keyword: &str) -> usize {
         step.lines.first().map_or_else(|| self.line_of(keyword, ""), |line| line.number)
     }
 
+    /// Runs all checks on one variant of the lesson.
     fn check(&mut self, scenario: &Scenario) {
         self.placeholders(scenario);
         self.rows(scenario);
@@ -99,19 +109,25 @@ impl Checker<'_> {
         }
     }
 
-    /// A `{NAME}` without a `vary` line would be shown to learners as it is.
+    /// Reports the first `{NAME}` without a `vary` line, which learners would see literally.
     fn placeholders(&mut self, scenario: &Scenario) {
+        let is_name_char = |c: char| c.is_ascii_uppercase() || c.is_ascii_digit() || c == '_';
+        let is_name =
+            |text: &&str| text.starts_with(char::is_alphabetic) && text.chars().all(is_name_char);
+
         let printed = scenario.to_string();
-        let braced = printed.split('{').skip(1).filter_map(|part| part.split_once('}'));
-        let is_part = |c: char| c.is_ascii_uppercase() || c.is_ascii_digit() || c == '_';
-        let mut names = braced.map(|(name, _)| name).filter(|name| name.chars().all(is_part));
-        if let Some(name) = names.find(|name| name.starts_with(char::is_alphabetic)) {
+        let mut in_braces = printed
+            .split('{')
+            .skip(1)
+            .filter_map(|part| part.split_once('}'))
+            .map(|(text, _)| text);
+        if let Some(name) = in_braces.find(is_name) {
             let name = format!("{{{name}}}");
             self.report(self.line_of("", &name), |lang| text!(lang, "check-placeholder", name));
         }
     }
 
-    /// A table with rows outside all Regions is unavailable before anything has happened.
+    /// Reports each table with rows outside all Regions: it would be unavailable from the start.
     fn rows(&mut self, scenario: &Scenario) {
         let Ok(run) = Run::of_releases(scenario.clone(), &scenario.releases[..1], None) else {
             return;
@@ -119,24 +135,33 @@ impl Checker<'_> {
         let cluster = &run.worlds()[0].cluster;
         for table in cluster.tidb().tables() {
             if cluster.health_of(Scope::Table(table.id)).contains(&HealthIssue::RowsWithoutRegion) {
-                let (line, table) = (self.line_of("region", &table.name), &table.name);
-                self.report(line, |lang| text!(lang, "check-rows", table));
+                let line = self.line_of("region", &table.name);
+                self.report(line, |lang| text!(lang, "check-rows", table = &table.name));
             }
         }
     }
 
+    /// Checks the lesson lines of each step. `run` has played the steps before the exercise.
     fn steps(&mut self, run: &Run) {
-        for (at, step) in run.scenario().steps.iter().enumerate() {
+        for (index, step) in run.scenario().steps.iter().enumerate() {
+            // Each term must be in the glossary.
             for term in step.terms.iter().filter(|term| glossary::find(term).is_none()) {
-                let known = Vec::from_iter(glossary::GLOSSARY.iter().map(|entry| entry.id));
-                let (line, known) = (self.line_of("term", term), known.join(", "));
-                self.report(line, |lang| text!(lang, "check-term", term, known));
+                let known_ids: Vec<_> = glossary::GLOSSARY.iter().map(|entry| entry.id).collect();
+                let known = known_ids.join(", ");
+                self.report(self.line_of("term", term), |lang| {
+                    text!(lang, "check-term", term, known)
+                });
             }
+
+            // An instruction needs a command or query that the learner can issue.
             if step.act.is_some() && step.action().is_none() {
                 self.report(self.line_of_step(step, "act"), |lang| text!(lang, "check-act"));
             }
+
+            // A question needs at least two choices, of which exactly one is right.
             if let Some(prediction) = &step.prediction {
-                let (right, all) = (run.right_choices(at).len(), prediction.choices.len());
+                let right = run.right_choices(index).len();
+                let all = prediction.choices.len();
                 if right != 1 || all < 2 {
                     self.report(prediction.number, |lang| text!(lang, "check-choices", right, all));
                 }
@@ -144,18 +169,23 @@ impl Checker<'_> {
         }
     }
 
+    /// Checks that the exercise needs the learner, that its solutions solve it, and that its
+    /// mistakes do not. `run` is at the start of the exercise, which must have a goal.
     fn exercise(&mut self, exercise: &Exercise, mut run: Run) {
-        let (scenario, line) = (run.scenario().clone(), exercise.goals[0].number);
+        let scenario = run.scenario().clone();
+        let goal_line = exercise.goals[0].number;
         if run.attempt(0).is_some_and(|attempt| attempt.is_met()) {
-            return self.report(line, |lang| text!(lang, "check-starts-solved"));
+            return self.report(goal_line, |lang| text!(lang, "check-starts-solved"));
         }
         let solutions = Vec::from_iter(scenario.steps.iter().filter(|step| step.is_solution()));
-        let Some(first) = solutions.first() else {
-            return self.report(line, |lang| text!(lang, "check-no-solution"));
+        let Some(first_solution) = solutions.first() else {
+            return self.report(goal_line, |lang| text!(lang, "check-no-solution"));
         };
-        if !solutions.iter().any(|step| only_waits(step)) && is_solved_by_waiting(&mut run) {
-            self.report(line, |lang| text!(lang, "check-waiting"));
+        let may_wait = solutions.iter().any(|step| only_waits(step));
+        if !may_wait && is_solved_by_waiting(&mut run) {
+            self.report(goal_line, |lang| text!(lang, "check-waiting"));
         }
+
         for solution in &solutions {
             if let Some(reason) = shortcoming(&play(&scenario, solution)) {
                 let line = self.line_of_step(solution, "solution");
@@ -168,28 +198,34 @@ impl Checker<'_> {
                 self.report(line, |lang| text!(lang, "check-mistake"));
             }
         }
-        // The variants of a drill are there for practice, not to prevent copying.
+
+        // Each learner's variant should need its own solution, to prevent copying. The variants of
+        // a drill are only for practice.
         let is_personal = self.lesson.varies() && !scenario.id.starts_with("drill-");
-        if is_personal && self.accepts_others(&scenario, first) {
-            self.report(self.line_of_step(first, "solution"), |lang| text!(lang, "check-variant"));
+        if is_personal && self.accepts_others(&scenario, first_solution) {
+            self.report(self.line_of_step(first_solution, "solution"), |lang| {
+                text!(lang, "check-variant")
+            });
         }
     }
 
-    /// Whether the solutions of other variants solve this one too.
-    fn accepts_others(&self, scenario: &Scenario, own: &Step) -> bool {
-        let others = (1..=20).map(|offset| self.variant.wrapping_add(offset));
-        let others = others.filter_map(|variant| self.lesson.scenario(variant).ok());
-        let solutions = others.filter_map(|other| Some(other.steps[other.solution()?].clone()));
-        let different = solutions.filter(|other| requests(other) != requests(own));
-        different.take(OTHER_VARIANTS).all(|other| is_solved(&play(scenario, &other)))
+    /// Whether the differing solutions of the next few variants all solve this variant too, so that
+    /// learners could copy from each other.
+    fn accepts_others(&self, scenario: &Scenario, own_solution: &Step) -> bool {
+        (1..=SEARCHED_VARIANTS)
+            .filter_map(|offset| self.lesson.scenario(self.variant.wrapping_add(offset)).ok())
+            .filter_map(|other| Some(other.steps[other.solution()?].clone()))
+            .filter(|solution| requests(solution) != requests(own_solution))
+            .take(OTHER_VARIANTS)
+            .all(|solution| is_solved(&play(scenario, &solution)))
     }
 }
 
-/// Whether the exercise is solved at some time if the learner only lets the story go on.
+/// Whether the exercise gets solved at some point if the learner only lets the story continue.
 fn is_solved_by_waiting(run: &mut Run) -> bool {
     run.start_all();
-    let end = run.now().after(IDLE_MS);
-    while run.now() < end && run.limit().is_none() {
+    let deadline = run.now().after(IDLE_MS);
+    while run.now() < deadline && run.limit().is_none() {
         run.advance(run.now().after(30 * SECOND));
         match run.attempt(0) {
             Some(attempt) if attempt.is_solved() => return true,

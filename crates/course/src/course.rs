@@ -1,4 +1,5 @@
-//! A trainer's own course: own and built-in lessons in order, as one file or link.
+//! A trainer's course: custom and built-in lessons in order, as one file or link. A lesson's *key*
+//! identifies it in a course and in a learner's progress.
 //!
 //! ```text
 //! regionscope course 1
@@ -20,6 +21,7 @@ use text::text;
 
 use crate::{Entry, Lesson, LessonProgress, Part, Progress};
 
+/// The start of a course file's first line, before the version.
 const MARK: &str = "regionscope course";
 const VERSION: u64 = 1;
 /// The line before each lesson. No scenario file can have it.
@@ -28,24 +30,25 @@ const LESSON: &str = "== lesson";
 /// Lessons in the order in which a class takes them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Course {
-    /// Its name; may be empty.
+    /// May be empty.
     pub title: String,
-    /// Its lessons. [`Course::add`] keeps their keys distinct.
+    /// [`Course::add`] keeps their keys distinct.
     pub lessons: Vec<Lesson>,
 }
 
 impl Course {
-    /// Whether a text begins as the file of a course does, of any version.
+    /// Whether `text` begins like a course file of any version.
     pub fn is_file(text: &str) -> bool {
         text.trim_start_matches('\u{feff}').trim_start().starts_with(MARK)
     }
 
-    /// Reads the file or the link of a course. `None` if the text is neither.
+    /// Parses a course from its file or its link. `None` if the text is neither.
     pub fn read(text: &str) -> Option<Result<Course, Text>> {
         if Course::is_file(text) {
             return Some(Course::parse(text));
         }
-        // The link of a course does not open as a run. A scenario file may only mention one.
+        // A course link is an address that fails to open as a run. This excludes a scenario file
+        // that only mentions such a link.
         if !matches!(Opened::from_address(text), Some(Err(_))) {
             return None;
         }
@@ -53,36 +56,49 @@ impl Course {
         Some(file.map_err(|error| error.text()).and_then(|file| Course::parse(&file)))
     }
 
+    /// Parses a course file: the header, then one scenario file after each `== lesson` line.
     fn parse(text: &str) -> Result<Course, Text> {
         if MAX_FILE_BYTES < text.len() {
             let limit = MAX_FILE_BYTES >> 20;
             return Err(Text::of(|lang| text!(lang, "course-file-large", limit)));
         }
-        let lines = Vec::from_iter(text.trim_start_matches('\u{feff}').lines().zip(1..));
+
+        // Keep the line numbers, for errors.
+        let lines: Vec<(&str, usize)> =
+            text.trim_start_matches('\u{feff}').lines().zip(1..).collect();
         let mut sections = lines.split(|(line, _)| line.trim_end() == LESSON);
         let mut course = Course::from_head(sections.next().unwrap_or_default())?;
-        let starts = lines.iter().filter(|(line, _)| line.trim_end() == LESSON);
-        for ((_, start), section) in starts.zip(sections) {
-            let source = Vec::from_iter(section.iter().map(|(line, _)| *line)).join("\n");
-            let lesson = Lesson::parse(&format!("{}\n", source.trim_end()));
-            let in_file = |error: ParseError| ParseError { line: start + error.line, ..error };
-            course.add(lesson.map_err(|error| at_line(&in_file(error)))?);
+
+        let separators = lines.iter().filter(|(line, _)| line.trim_end() == LESSON);
+        for ((_, separator_line), section) in separators.zip(sections) {
+            let source = section.iter().map(|(line, _)| *line).collect::<Vec<_>>().join("\n");
+            match Lesson::parse(&format!("{}\n", source.trim_end())) {
+                Ok(lesson) => course.add(lesson),
+                Err(error) => {
+                    return Err(at_line(&ParseError {
+                        line: separator_line + error.line,
+                        ..error
+                    }));
+                }
+            }
         }
         Ok(course)
     }
 
-    /// Reads the mark and the title.
+    /// Parses the numbered lines before the first lesson: the version line, and an optional title.
     fn from_head(lines: &[(&str, usize)]) -> Result<Course, Text> {
         let lines = lines.iter().map(|(line, number)| (line.trim(), *number));
         let lines = lines.filter(|(line, _)| !line.is_empty() && !line.starts_with('#'));
         let mut course = Course::default();
-        for (index, (written, line)) in lines.enumerate() {
-            let version = written.strip_prefix(MARK).and_then(|it| it.trim().parse::<u64>().ok());
-            match (index, version, written.strip_prefix("title ")) {
+        for (index, (content, line)) in lines.enumerate() {
+            let version =
+                content.strip_prefix(MARK).and_then(|rest| rest.trim().parse::<u64>().ok());
+            match (index, version, content.strip_prefix("title ")) {
                 (0, Some(VERSION), _) => {}
-                (0, Some(later), _) if VERSION < later => {
+                (0, Some(version), _) if version > VERSION => {
                     return Err(Text::of(|lang| text!(lang, "course-file-newer")));
                 }
+                // A title is normalized like a name, to one line of visible characters.
                 (1, _, Some(title)) => course.title = learner_name(title),
                 _ => return Err(Text::of(|lang| text!(lang, "course-file-head", line))),
             }
@@ -90,36 +106,42 @@ impl Course {
         Ok(course)
     }
 
-    /// Appends a lesson. Another wording of one that the course has takes that one's place.
+    /// Appends a lesson, or replaces the one with the same key, which differs at most in wording.
     pub fn add(&mut self, lesson: Lesson) {
         let key = lesson.key();
-        match self.lessons.iter_mut().find(|it| it.id() == lesson.id() && it.key() == key) {
-            Some(known) => *known = lesson,
+        match self
+            .lessons
+            .iter_mut()
+            .find(|existing| existing.id() == lesson.id() && existing.key() == key)
+        {
+            Some(existing) => *existing = lesson,
             None => self.lessons.push(lesson),
         }
     }
 
-    /// The lesson that has this key, or had it in [its former reading](Lesson::former).
+    /// The lesson that has this key, or had it [in version 0.1.0](Lesson::with_former_releases).
     pub fn lesson(&self, key: &str) -> Option<&Lesson> {
         let had_key = |lesson: &&Lesson| lesson.former().is_some_and(|former| former.key() == key);
         let mut lessons = self.lessons.iter();
         lessons.clone().find(|lesson| lesson.key() == key).or_else(|| lessons.find(had_key))
     }
 
-    /// The results that a progress has under the former keys of lessons, under their present keys.
+    /// Migrates results that version 0.1.0 recorded under other lesson keys. Returns those that
+    /// beat the result under the current key, as progress to merge.
     pub fn carry_over(&self, progress: &Progress) -> Progress {
-        let mut carried = Progress::of(&progress.learner);
+        let mut migrated = Progress::of(&progress.learner);
         for lesson in &self.lessons {
             let Some(former) = lesson.former() else { continue };
             let LessonProgress { step, status } = progress.lesson(&former.key());
-            if progress.lesson(&lesson.key()).status < status {
-                carried.reach(&lesson.key(), step);
-                carried.finish(&lesson.key(), status);
+            if status > progress.lesson(&lesson.key()).status {
+                migrated.reach(&lesson.key(), step);
+                migrated.finish(&lesson.key(), status);
             }
         }
-        carried
+        migrated
     }
 
+    /// The course as one part of an outline.
     pub fn part(&self) -> Part {
         let title = Text::of(|lang| match self.title.trim() {
             "" => text!(lang, "course-untitled"),
@@ -128,7 +150,7 @@ impl Course {
         Part { title, lessons: self.lessons.iter().filter_map(Entry::of).collect() }
     }
 
-    /// The link to hand out, from `v3.` on.
+    /// The link to hand out, starting at `v3.`.
     ///
     /// # Errors
     /// If the course is too large for a link.
@@ -138,6 +160,7 @@ impl Course {
     }
 }
 
+/// Prints the course file.
 impl fmt::Display for Course {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         writeln!(f, "{MARK} {VERSION}")?;
@@ -162,10 +185,10 @@ pub enum Handout {
 }
 
 impl Handout {
-    /// Reads the file or the link of a lesson or a course.
+    /// Parses a lesson or a course from its file or its link.
     ///
     /// # Errors
-    /// The first thing that is wrong.
+    /// The message for the first error.
     pub fn read(text: &str) -> Result<Handout, Text> {
         if let Some(course) = Course::read(text) {
             return course.map(Handout::Course);
@@ -176,7 +199,7 @@ impl Handout {
         Lesson::parse(text).map(Handout::Lesson).map_err(|error| at_line(&error))
     }
 
-    /// Its lessons, in order.
+    /// The lessons, in order.
     pub fn lessons(&self) -> &[Lesson] {
         match self {
             Handout::Lesson(lesson) => std::slice::from_ref(lesson),
@@ -191,10 +214,10 @@ impl Handout {
         }
     }
 
-    /// Its link, from the version mark on.
+    /// The link to hand out, starting at its version.
     ///
     /// # Errors
-    /// If it is too large for a link.
+    /// If the handout is too large for a link.
     pub fn link(&self) -> Result<String, Text> {
         match self {
             Handout::Lesson(lesson) => lesson.link(),
@@ -203,7 +226,7 @@ impl Handout {
     }
 }
 
-/// A mistake in a file, after the number of its line.
+/// The message for a parse error, with its line number.
 pub(crate) fn at_line(ParseError { line, problem, .. }: &ParseError) -> Text {
     Text::of(|lang| text!(lang, "class-bad-line", line, problem = problem.text(lang)))
 }

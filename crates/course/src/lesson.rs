@@ -1,4 +1,5 @@
-//! A lesson with all its variants, and the variant that belongs to a learner.
+//! A lesson with all its variants, and the variant that a learner's name selects. A lesson is
+//! either built in, or a *custom* lesson that a trainer wrote.
 
 use scenario::migration::with_former_releases;
 use scenario::variant::{mix, varies, with_variant};
@@ -7,7 +8,7 @@ use scenario::{HandIn, ParseError, Saved, Scenario, Text, learner_name, library,
 /// The number of variants that names select. Variant 0 is for learners without a name.
 const NAMED_VARIANTS: u64 = 9_999;
 
-/// The text of a scenario file that can be read. Unlike a [`Scenario`], it has its `vary` lines.
+/// The text of a valid scenario file. Unlike a [`Scenario`], it still has its `vary` lines.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lesson {
     id: String,
@@ -20,32 +21,39 @@ impl Lesson {
         Some(Lesson { id: id.to_owned(), source: library::text(id)?.to_owned() })
     }
 
-    /// Reads a scenario file. Of a run file it takes the scenario.
+    /// Parses a scenario file, or the scenario part of a run file.
     ///
     /// # Errors
-    /// The first mistake, with its line and column.
+    /// The first error, with its line and column.
     pub fn parse(text: &str) -> Result<Lesson, ParseError> {
         let Scenario { id, .. } = Saved::from_file("", text).map_err(|file| file.error)?.scenario;
-        let head = text.split_inclusive('\n').take_while(|line| line.trim_end() != "run");
-        let source: String = head.collect();
-        // A single line names a scenario of the library.
-        let named = Lesson::built_in(&id).filter(|_| source.trim().lines().count() == 1);
-        Ok(named.unwrap_or(Lesson { id, source }))
+        let scenario_lines = text.split_inclusive('\n').take_while(|line| line.trim_end() != "run");
+        let source: String = scenario_lines.collect();
+
+        // A single line refers to a scenario of the library.
+        if source.trim().lines().count() == 1
+            && let Some(built_in) = Lesson::built_in(&id)
+        {
+            return Ok(built_in);
+        }
+        Ok(Lesson { id, source })
     }
 
-    /// Reads the link of a lesson, or of a run of it.
+    /// Parses a link to a lesson, or to a run of a lesson.
     ///
     /// # Errors
-    /// Why it cannot be opened.
+    /// The message that says why the link cannot be opened.
     pub fn from_link(link: &str) -> Result<Lesson, Text> {
         let saved = Saved::from_link(link).map_err(|error| error.text())?;
         let text = scenario::file_in_link(link).map_err(|error| error.text())?;
-        let written = text.split_once("\noutcome\n").map_or(text.as_str(), |(file, _)| file);
+
+        // Prefer the file as it was written, because printing the scenario loses its `vary` lines.
+        let file = text.split_once("\noutcome\n").map_or(text.as_str(), |(file, _)| file);
         let printed = || Lesson { source: saved.scenario.to_string(), id: saved.scenario.id };
-        Ok(Lesson::parse(written).unwrap_or_else(|_| printed()))
+        Ok(Lesson::parse(file).unwrap_or_else(|_| printed()))
     }
 
-    /// The link to hand out, from `v2.` on.
+    /// The link to hand out, starting at `v2.`.
     ///
     /// # Errors
     /// If the lesson is too large for a link.
@@ -53,7 +61,7 @@ impl Lesson {
         scenario::link_of_file(&self.short_file()).map_err(|error| error.text())
     }
 
-    /// Its file, or only its ID if it is built in.
+    /// The lesson's file, or only a line with its ID if it is built in.
     pub(crate) fn short_file(&self) -> String {
         if self.is_built_in() { format!("scenario {}\n", self.id) } else { self.source.clone() }
     }
@@ -62,8 +70,9 @@ impl Lesson {
         library::text(&self.id) == Some(&self.source)
     }
 
-    /// Its name in a course and in a learner's progress. Rewording a lesson keeps it; own lessons
-    /// that share an ID but not their exercise have different keys.
+    /// Identifies the lesson in a course and in a learner's progress. A custom lesson's key has a
+    /// hash of its cluster, commands and goals, so rewording keeps the key, and different lessons
+    /// with the same ID get different keys.
     pub fn key(&self) -> String {
         if self.is_built_in() {
             return self.id.clone();
@@ -72,8 +81,8 @@ impl Lesson {
         format!("{}-{:08x}", self.id, digest(&script) as u32)
     }
 
-    /// The own lesson as version 0.1.0 read it, if that simulated other releases than it names.
-    /// Answers, progress and addresses of that time refer to this reading.
+    /// This custom lesson with the releases that version 0.1.0 simulated for it; `None` if they are
+    /// the same. Answers, progress and addresses saved by that version refer to this form.
     pub fn former(&self) -> Option<Lesson> {
         if self.is_built_in() {
             return None;
@@ -85,7 +94,7 @@ impl Lesson {
         &self.id
     }
 
-    /// The text of its file.
+    /// The text of the lesson's file.
     pub fn source(&self) -> &str {
         &self.source
     }
@@ -94,19 +103,16 @@ impl Lesson {
         varies(&self.source)
     }
 
-    /// One of its variants. A lesson without `vary` has only variant 0.
+    /// Parses one variant. A lesson without `vary` lines has only variant 0.
     ///
     /// # Errors
     /// If the values of this variant do not fit where they are used.
     pub fn scenario(&self, variant: u32) -> Result<Scenario, ParseError> {
-        let text = match self.varies() {
-            true => &with_variant(&self.source, variant),
-            false => &self.source,
-        };
+        let text = if self.varies() { &with_variant(&self.source, variant) } else { &self.source };
         Scenario::parse(&self.id, text).map_err(|file| file.error)
     }
 
-    /// The variant of a learner.
+    /// Parses the variant that a learner's name selects.
     ///
     /// # Errors
     /// As [`Lesson::scenario`].
@@ -132,7 +138,7 @@ pub fn digest(text: &str) -> u64 {
     text.chars().fold(0, |hash, c| mix(hash ^ u64::from(c)))
 }
 
-/// The link that a learner hands in, from `v2.` on.
+/// The link that a learner hands in, starting at `v2.`.
 ///
 /// # Errors
 /// If the run is too large for a link.
@@ -140,6 +146,7 @@ pub fn answer_link(saved: &Saved, hand_in: &HandIn) -> Result<String, Text> {
     hand_in.link(saved).map_err(|error| error.text())
 }
 
+/// The run file that a learner hands in.
 pub fn answer_file(saved: &Saved, hand_in: &HandIn) -> String {
     hand_in.file(saved)
 }

@@ -1,8 +1,10 @@
 //! Training with scenarios: the course, drills, a learner's progress, the answers of a class, and
 //! lessons made from a run.
 //!
-//! A lesson or drill is a scenario file, and [`scenario::Run::attempt`] judges it. This crate puts
-//! lessons in order, chooses variants, and checks both lessons and answers.
+//! A [`Lesson`] or [`Drill`] is a scenario file with an exercise, and [`scenario::Run::attempt`]
+//! judges it. This crate orders lessons into a [`Course`], chooses each learner's variant, records
+//! [`Progress`], checks that a lesson works ([`check_lesson`]), and grades the answers that
+//! learners hand in ([`class`]). Start reading at [`Lesson`].
 
 pub mod author;
 mod card;

@@ -1,29 +1,31 @@
-//! The parts of the course and their lessons, as `lessons.txt` orders them.
+//! A course's outline: its parts and their lessons. `lessons.txt` defines the built-in course.
 
 use scenario::{Text, library};
 
 use crate::Lesson;
 
+/// A titled group of lessons.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Part {
     pub title: Text,
-    /// Its lessons, in order.
+    /// The lessons, in order.
     pub lessons: Vec<Entry>,
 }
 
+/// A lesson as the outline lists it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Entry {
-    /// Its [`Lesson::key`]: for a built-in lesson, the ID of its scenario.
+    /// The [`Lesson::key`]: for a built-in lesson, the ID of its scenario.
     pub id: String,
     pub title: Text,
-    /// One sentence on its subject.
+    /// One sentence that introduces the lesson.
     pub opening: Text,
-    /// The minutes that it takes; 0 if it does not say.
+    /// The estimated time; 0 if the lesson gives none.
     pub minutes: u64,
 }
 
 impl Entry {
-    /// `None` if the lesson's first variant cannot be read.
+    /// The outline entry of a lesson. `None` if its variant 0 does not parse.
     pub(crate) fn of(lesson: &Lesson) -> Option<Entry> {
         let scenario = lesson.scenario(0).ok()?;
         let title = if scenario.title == Text::default() {
@@ -36,7 +38,8 @@ impl Entry {
     }
 }
 
-/// The built-in course.
+/// Parses the outline of the built-in course. A `part en TITLE` line begins a part, `part zh TITLE`
+/// translates its title, and any other line is the ID of one of its lessons.
 pub fn parts() -> Vec<Part> {
     let mut parts: Vec<Part> = Vec::new();
     for line in lines() {
@@ -55,6 +58,7 @@ pub fn parts() -> Vec<Part> {
     parts
 }
 
+/// The lines of `lessons.txt` that are neither empty nor comments.
 fn lines() -> impl Iterator<Item = &'static str> {
     let lines = library::LESSON_ORDER.lines().map(str::trim);
     lines.filter(|line| !line.is_empty() && !line.starts_with('#'))

@@ -1,4 +1,4 @@
-//! A learner's progress, in the one text that both browser storage and files hold.
+//! A learner's progress in lessons and drills. Browser storage and files hold the same text:
 //!
 //! ```text
 //! regionscope progress 2
@@ -8,7 +8,7 @@
 //! ticket 4 assisted
 //! ```
 //!
-//! Version 1 had neither tickets nor the results `shown` and `assisted`, and reads the same way.
+//! Version 1 had neither tickets nor the results `shown` and `assisted`, and parses the same way.
 
 use std::fmt;
 
@@ -19,6 +19,7 @@ use text::text;
 use crate::drill::Number;
 use crate::{Entry, Part};
 
+/// The start of the first line, before the version.
 const MARK: &str = "regionscope progress";
 const VERSION: u64 = 2;
 
@@ -27,13 +28,14 @@ const VERSION: u64 = 2;
 pub struct Progress {
     /// The learner's name; may be empty.
     pub learner: String,
+    /// By lesson key.
     lessons: SortedMap<String, LessonProgress>,
     drills: SortedMap<Number, Status>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct LessonProgress {
-    /// The step to continue with, from 0.
+    /// The index of the step to continue with.
     pub step: usize,
     /// The best result so far.
     pub status: Status,
@@ -44,7 +46,7 @@ pub struct LessonProgress {
 pub enum Status {
     #[default]
     New,
-    /// Opened, and its task is not solved.
+    /// Opened, but the exercise is not solved.
     Begun,
     /// Not solved, and its solution was shown. For a drill: an attempt was failed, given up, or
     /// restarted after a change.
@@ -68,15 +70,16 @@ impl Status {
         Status::Solved,
     ];
 
-    /// Whether the learner saw the solution before solving the task, if that has happened at all.
+    /// Whether the learner saw the solution before solving the exercise, or without solving it.
     pub fn is_helped(self) -> bool {
         matches!(self, Status::Shown | Status::Played | Status::Assisted)
     }
 
     fn named(word: &str) -> Option<Status> {
-        Status::ALL.into_iter().find(|known| known.word() == word)
+        Status::ALL.into_iter().find(|status| status.word() == word)
     }
 
+    /// The word for this status in the stored text.
     fn word(self) -> &'static str {
         match self {
             Status::New => "new",
@@ -90,7 +93,7 @@ impl Status {
 }
 
 impl Progress {
-    /// Reads the text that [`Progress`] prints.
+    /// Parses the text that [`Progress`] prints.
     ///
     /// # Errors
     /// If it is another kind of text, of a later version, or damaged.
@@ -101,22 +104,25 @@ impl Progress {
         }
     }
 
-    /// Reads the lines that are whole, and says what is wrong with the first that is not.
+    /// Parses possibly damaged progress. Returns the progress in the undamaged lines, and the
+    /// message for the first damaged line, if there is one.
     ///
     /// # Errors
     /// If the text is of a later version.
     pub fn salvage(text: &str) -> Result<(Progress, Option<Text>), Text> {
         let lines = text.trim_start_matches('\u{feff}').lines().map(str::trim).zip(1..);
         let mut lines = lines.filter(|(line, _)| !line.is_empty());
+
         let version = lines.next().and_then(|(line, _)| line.strip_prefix(MARK));
         let mut damage = match version.and_then(|version| version.trim().parse::<u64>().ok()) {
             Some(1..=VERSION) => None,
             Some(0) | None => Some(Text::of(|lang| text!(lang, "progress-foreign"))),
             Some(_) => return Err(Text::of(|lang| text!(lang, "progress-newer"))),
         };
+
         let mut progress = Progress::default();
-        for (text, line) in lines {
-            if progress.read(text).is_none() && damage.is_none() {
+        for (content, line) in lines {
+            if progress.read(content).is_none() && damage.is_none() {
                 damage = Some(Text::of(|lang| text!(lang, "progress-damaged", line)));
             }
         }
@@ -133,6 +139,7 @@ impl Progress {
         self.lessons.is_empty() && self.drills.is_empty()
     }
 
+    /// Applies one stored line. `None` if the line is damaged.
     fn read(&mut self, line: &str) -> Option<()> {
         match Vec::from_iter(line.split_whitespace()).as_slice() {
             ["learner", name @ ..] => self.learner = learner_name(&name.join(" ")),
@@ -141,6 +148,7 @@ impl Progress {
                 let step = step.parse::<u32>().ok()? as usize;
                 self.lessons.insert((*id).to_owned(), LessonProgress { step, status });
             }
+            // A drill's line begins with `drill N` or `ticket N`.
             [form, seed, "failed"] => self.finish_drill(Number::parse(form, seed)?, Status::Shown),
             [form, seed, result @ ("assisted" | "solved")] => {
                 self.finish_drill(Number::parse(form, seed)?, Status::named(result)?);
@@ -154,56 +162,60 @@ impl Progress {
         self.lessons.get(id).copied().unwrap_or_default()
     }
 
-    /// Notes the step at which the learner is. Starting over keeps the best result.
+    /// Records the step that the learner has reached. Starting over keeps the best result.
     pub fn reach(&mut self, id: &str, step: usize) {
         self.raise(id, Status::Begun).step = step;
     }
 
-    /// Notes a result of a lesson's task. The best one stays.
+    /// Records the result of a lesson's exercise, unless an earlier result is better.
     pub fn finish(&mut self, id: &str, status: Status) {
         self.raise(id, status);
     }
 
+    /// Raises the lesson's status to at least `status`, and returns its entry.
     fn raise(&mut self, id: &str, status: Status) -> &mut LessonProgress {
         let lesson = self.lessons.entry(id.to_owned()).or_default();
         lesson.status = lesson.status.max(status);
         lesson
     }
 
-    /// Notes the result of a drill. The better one of several attempts stays.
-    pub fn finish_drill(&mut self, number: Number, status: Status) {
-        self.drills.insert(number, status.max(self.drill(number)));
+    /// Records the result of a drill, unless an earlier result is better.
+    pub fn finish_drill(&mut self, key: Number, status: Status) {
+        self.drills.insert(key, status.max(self.drill(key)));
     }
 
     /// The best result of a drill.
-    pub fn drill(&self, number: Number) -> Status {
-        self.drills.get(&number).copied().unwrap_or_default()
+    pub fn drill(&self, key: Number) -> Status {
+        self.drills.get(&key).copied().unwrap_or_default()
     }
 
     /// Each finished drill with its best result.
     pub fn drills(&self) -> impl Iterator<Item = (Number, Status)> {
-        self.drills.iter().map(|(number, status)| (*number, *status))
+        self.drills.iter().map(|(key, status)| (*key, *status))
     }
 
-    /// Adds the progress from a file or another tab. No result is lost.
+    /// Merges the progress from a file or another browser tab, and keeps the better of two results.
     pub fn merge(&mut self, other: Progress) {
-        other.drills().for_each(|(number, status)| self.finish_drill(number, status));
+        for (key, status) in other.drills() {
+            self.finish_drill(key, status);
+        }
         for (id, LessonProgress { step, status }) in other.lessons {
-            let own = self.raise(&id, status);
-            own.step = own.step.max(step);
+            let lesson = self.raise(&id, status);
+            lesson.step = lesson.step.max(step);
         }
         if self.learner.is_empty() {
             self.learner = other.learner;
         }
     }
 
-    /// The first lesson of a course that is not finished.
+    /// The first unfinished lesson in a course's outline.
     pub fn next<'a>(&self, parts: &'a [Part]) -> Option<&'a Entry> {
         let mut lessons = parts.iter().flat_map(|part| &part.lessons);
         lessons.find(|entry| self.lesson(&entry.id).status < Status::Played)
     }
 }
 
+/// Prints the stored text.
 impl fmt::Display for Progress {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         writeln!(f, "{MARK} {VERSION}")?;
@@ -214,9 +226,9 @@ impl fmt::Display for Progress {
         for (id, LessonProgress { step, status }) in &self.lessons {
             writeln!(f, "lesson {id} {} {step}", status.word())?;
         }
-        for (number, status) in self.drills() {
+        for (key, status) in self.drills() {
             let result = if status < Status::Assisted { "failed" } else { status.word() };
-            writeln!(f, "{number} {result}")?;
+            writeln!(f, "{key} {result}")?;
         }
         Ok(())
     }

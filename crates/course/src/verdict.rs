@@ -1,4 +1,5 @@
-//! Why a run does not solve its exercise, and what is dangerous about one that does.
+//! Explains why a learner's run does not solve its exercise, and warns of a danger that a repair
+//! leaves behind. A *harm* is damage that the exercise does not allow.
 
 use scenario::{Run, Text, library};
 use sim::health::{Code, Diagnosis};
@@ -11,8 +12,8 @@ pub fn shortcoming(run: &Run) -> Option<Text> {
     flaw_of_repair(run).or_else(|| flaw_of_cause(run))
 }
 
-/// The first reason why the cluster does not count as repaired. It never gives a drill's cause
-/// away.
+/// The first reason why the cluster does not count as repaired; `None` if it does. The reason never
+/// reveals a drill's cause.
 pub fn flaw_of_repair(run: &Run) -> Option<Text> {
     let Some(exercise) = &run.scenario().exercise else {
         return Some(Text::of(|lang| text!(lang, "class-no-exercise")));
@@ -20,48 +21,61 @@ pub fn flaw_of_repair(run: &Run) -> Option<Text> {
     let Some(attempt) = run.attempt(0) else {
         return Some(Text::of(|lang| text!(lang, "class-not-begun")));
     };
-    let open = attempt.met.iter().position(|met| !met);
-    let harm = attempt.harms.first().filter(|harm| harm.is_final() || open.is_none());
-    let reason = |lang| match (&attempt.foul, harm, open) {
-        (Some(foul), ..) => foul.text(lang),
+    if attempt.is_solved() {
+        return None;
+    }
+
+    // An irreversible harm is reported before an unmet goal, and a reversible one after it.
+    let unmet_goal = attempt.met.iter().position(|is_met| !is_met);
+    let harm = attempt.harms.first().filter(|harm| harm.is_final() || unmet_goal.is_none());
+    Some(Text::of(|lang| match (&attempt.foul, harm, unmet_goal) {
+        (Some(start_mismatch), ..) => start_mismatch.text(lang),
         (None, Some(harm), _) => run.explain(0, harm, lang),
-        (None, None, Some(open)) => {
-            let check = &exercise.goals[open];
-            let goal = exercise.wording(open).map(|wording| wording.get(lang).to_owned());
-            let goal = goal.unwrap_or_else(|| phrases::goal(&check.condition, check.holds, lang));
+        (None, None, Some(index)) => {
+            let check = &exercise.goals[index];
+            let goal = match exercise.wording(index) {
+                Some(wording) => wording.get(lang).to_owned(),
+                None => phrases::goal(&check.condition, check.holds, lang),
+            };
             text!(lang, "class-open-goal", goal)
         }
         (None, None, None) => text!(lang, "class-not-held"),
-    };
-    (!attempt.is_solved()).then(|| Text::of(reason))
+    }))
 }
 
-/// Why the learner's diagnosis does not count, in an exercise that asks for one.
+/// Why the learner's diagnosis is missing or wrong. `None` if it is right, or the exercise asks for
+/// none. A cause is named by the ID of the drill that has it.
 pub fn flaw_of_cause(run: &Run) -> Option<Text> {
     let scenario = run.scenario();
     if !scenario.exercise.as_ref()?.rules.asks_cause {
         return None;
     }
-    let Some(named) = run.named_cause() else {
+    let Some(named_id) = run.named_cause() else {
         return Some(Text::of(|lang| text!(lang, "class-no-cause")));
     };
-    if named == scenario.id {
+    if named_id == scenario.id {
         return None;
     }
-    let title = library::load(named).map(|drill| drill.title);
+
+    let title = library::load(named_id).map(|drill| drill.title);
     Some(Text::of(|lang| {
-        let cause = title.as_ref().map_or(named, |title| title.get(lang));
+        let cause = title.as_ref().map_or(named_id, |title| title.get(lang));
         text!(lang, "class-wrong-cause", cause)
     }))
 }
 
-/// Says that a store which was added shares its machine with so many voters that Regions would lose
-/// their majority with it. No task demands otherwise, so the result stays the same.
+/// A warning if the learner has added a store on a machine with so many voters that Regions would
+/// lose their majority with that machine. No exercise forbids this, so it does not fail the run.
 pub fn warning(run: &Run) -> Option<Text> {
-    let (cluster, setup) = (&run.worlds()[0].cluster, &run.scenario().setup);
+    let cluster = &run.worlds()[0].cluster;
     let findings = Diagnosis::of(&cluster.facts()).findings;
-    let shared = findings.iter().find(|finding| finding.code == Code::SharedMachine)?;
-    let added = shared.stores.iter().find(|id| setup.stores.iter().all(|it| it.meta.id != **id))?;
-    let (host, _) = host_and_port(&cluster.store_meta(cluster.store(*added)?).address);
+    let shared_machine = findings.iter().find(|finding| finding.code == Code::SharedMachine)?;
+
+    let initial_stores = &run.scenario().setup.stores;
+    let added_store = shared_machine
+        .stores
+        .iter()
+        .find(|id| initial_stores.iter().all(|store| store.meta.id != **id))?;
+    let (host, _) = host_and_port(&cluster.store_meta(cluster.store(*added_store)?).address);
     Some(Text::of(|lang| text!(lang, "class-one-machine", host)))
 }

@@ -1,4 +1,8 @@
-//! The page "Check your cluster" in a browser: files go in, and HTML comes out.
+//! The browser page "Check your cluster": a cluster's files go in, and HTML comes out.
+//!
+//! Start at [`Planner`], which the page's JavaScript calls in a worker. It reads the files with
+//! `cluster_files`, has `diagnosis` make a report, and renders that with `page`. A *run file* opens
+//! the cluster in the simulator.
 
 #![allow(clippy::wildcard_enum_match_arm, reason = "it only decides how a report is shown")]
 
@@ -15,20 +19,21 @@ use text::Lang;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// A cluster that was read from files.
+/// The page's state: a cluster that was read from files, and the stores that the user has failed.
 #[derive(Default)]
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen)]
 pub struct Planner {
     lang: Lang,
     reader: Reader,
     snapshot: Snapshot,
+    /// The stores that the user has marked as failed. `None` leaves that to the files.
     failed: Option<BTreeSet<StoreId>>,
     now_ms: u64,
 }
 
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen)]
 impl Planner {
-    /// Creates a planner without files, in the language of this tag.
+    /// Creates a planner without files. `lang` is a language tag, such as `zh-CN`.
     #[cfg_attr(target_arch = "wasm32", wasm_bindgen(constructor))]
     pub fn new(lang: &str) -> Planner {
         text::provide_chinese(text::CHINESE);
@@ -36,36 +41,37 @@ impl Planner {
         Planner { lang, ..Planner::default() }
     }
 
-    /// Reads a file. Returns whether it says something of the cluster.
+    /// Reads a file. Returns whether it had usable content.
     pub fn read(&mut self, name: &str, content: &[u8]) -> bool {
-        let before = self.reader.count_used();
-        // Memory can always be read.
+        let used_before = self.reader.count_used();
+        // Reading from memory cannot fail.
         let _ = self.reader.read(name, content);
-        before < self.reader.count_used()
+        self.reader.count_used() > used_before
     }
 
-    /// Puts together what was read.
+    /// Merges the files that were read into the snapshot that the other methods use.
     pub fn finish(&mut self) {
         self.snapshot = std::mem::take(&mut self.reader).finish();
     }
 
-    /// Takes exactly these stores for failed; their ids are separated by commas.
+    /// Treats exactly these stores as failed. Their IDs are separated by commas.
     pub fn set_failed(&mut self, stores: &str) {
         let ids = stores.split(',').filter_map(|id| id.parse().ok());
         self.failed = Some(ids.map(StoreId).collect());
     }
 
-    /// Sets the present, in milliseconds since the Unix epoch, by which the files can be old.
+    /// Sets the current time in Unix milliseconds, so that the report can say if files are old.
     pub fn set_now(&mut self, now_ms: f64) {
         self.now_ms = now_ms as u64;
     }
 
+    /// The report as HTML.
     pub async fn html(&self) -> String {
         let page = Page::of(&self.report(&self.snapshot)).html();
         figure::render(page).await
     }
 
-    /// A run file with this cluster; empty if the lab cannot show it.
+    /// A run file with this cluster, masked. Empty if the simulator cannot show the cluster.
     pub fn live(&self) -> String {
         real_cluster::cluster(&self.report(&self.masked())).unwrap_or_default()
     }
@@ -100,7 +106,7 @@ impl Planner {
         report
     }
 
-    /// The cluster for tickets and runs, which can leave the machine.
+    /// The masked snapshot, for tickets and run files, which may leave the user's machine.
     fn masked(&self) -> Snapshot {
         self.snapshot.clone().masked()
     }

@@ -1,6 +1,6 @@
 //! Plays a run again with any release behaviors (`Knobs`) and any seed, and returns its outcome.
 
-use scenario::{Record, Replay, Request, Run, Saved, Scenario, Wait};
+use scenario::{ClusterConfig, Record, Replay, Request, Run, Saved, Scenario, Wait};
 use sim::config_fault::ConfigFault;
 use sim::{AlikeKnobs, Cluster, Knobs, Millis, Refusal, Setup};
 
@@ -83,7 +83,11 @@ impl Rerun {
 impl Playable for Rerun {
     fn play(&self, knobs: Knobs, seed_index: u64) -> Play {
         let seed = self.record.seed.wrapping_add(seed_index);
-        let record = Record { seed, worlds: vec![(None, knobs)], ..self.record.clone() };
+        let record = Record {
+            seed,
+            worlds: vec![ClusterConfig::from_behaviors(knobs)],
+            ..self.record.clone()
+        };
         let begun = Replay::begin(self.scenario.clone(), record);
         let (mut run, mut replay) = begun.expect("a run that was opened can be replayed");
         while let Some(until) = replay.next(&mut run) {

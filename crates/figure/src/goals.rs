@@ -1,7 +1,8 @@
-//! Chooses the scene at the start of an exercise, so that it shows what the goals are about.
+//! Chooses the scene at the start of an exercise: the tables and stores that its goals are about.
+//! A *goal* is a condition that the student has to make true, or false.
 
 use scenario::story::{Exercise, Look, Subject};
-use scenario::{Condition, Text};
+use scenario::{Check, Condition, Text};
 use sim::StoreId;
 use text::{Lang, text};
 use view::state::replicas::{Mark, Replicas};
@@ -18,7 +19,7 @@ pub(crate) fn look(exercise: &Exercise, replicas: &Replicas) -> Look {
             | Condition::Healthy(table)
             | Condition::NoLearners(table) => tables.push(table.clone()),
             Condition::Disconnected(failed) => stores.extend(failed),
-            // That a lost store does not return is a condition, and nothing to be repaired.
+            // A goal that a lost store stays away needs no repair, so there is nothing to show.
             Condition::StoreIs { state: None, .. } => {}
             Condition::StoreIs { store, .. } => {
                 other_subject = Some(Subject::States);
@@ -28,8 +29,9 @@ pub(crate) fn look(exercise: &Exercise, replicas: &Replicas) -> Look {
             | Condition::FailedResolves { .. }
             | Condition::Blacklisted { .. } => {
                 other_subject = Some(Subject::Lookups);
-                let looking_up = replicas.stores.iter().filter(|column| !column.lookups.is_empty());
-                stores.extend(looking_up.map(|column| column.store));
+                let with_failing_lookups =
+                    replicas.stores.iter().filter(|summary| !summary.lookups.is_empty());
+                stores.extend(with_failing_lookups.map(|summary| summary.store));
             }
             _ => {}
         }
@@ -40,28 +42,37 @@ pub(crate) fn look(exercise: &Exercise, replicas: &Replicas) -> Look {
     }
 
     let sentence = |lang: Lang| {
-        let goals = exercise.goals.iter();
-        let goals = goals.map(|goal| phrases::goal(&goal.condition, goal.holds, lang));
-        text!(lang, "exercise-goal", goals = goals.collect::<Vec<_>>().join(" · "))
+        let describe = |goal: &Check| phrases::goal(&goal.condition, goal.holds, lang);
+        let goals: Vec<_> = exercise.goals.iter().map(describe).collect();
+        text!(lang, "exercise-goal", goals = goals.join(" · "))
     };
     let subject = other_subject.unwrap_or(Subject::Tables(tables));
     Look { subject, stores, sentence: Text::of(sentence), ..Look::default() }
 }
 
-/// The stores with replicas that have to change, or else all that hold replicas of `tables`.
+/// The stores to show when the goals name none: those with replicas that have to change, or else
+/// those that hold replicas of `tables`.
 fn concerned(exercise: &Exercise, tables: &[String], replicas: &Replicas) -> Vec<StoreId> {
     let goals: Vec<&Condition> = exercise.goals.iter().map(|goal| &goal.condition).collect();
-    let wanted = replicas.wanted(&goals);
-    let holds_replicas = |index: usize| {
-        let mut named =
-            replicas.tables.iter().filter(|table| tables.iter().any(|name| **name == *table.name));
-        named.any(|table| table.regions.iter().any(|(_, marks)| marks[index] != Mark::Nothing))
-    };
+    let replicas_to_fix = replicas.wanted(&goals);
     let is_about_tiflash = goals.iter().any(|goal| matches!(goal, Condition::Available(_)));
-    let columns = replicas.stores.iter().enumerate();
-    let concerned = columns.filter(|(index, column)| match wanted.is_empty() {
-        true => holds_replicas(*index) && (column.is_tiflash || !is_about_tiflash),
-        false => wanted.iter().any(|(_, wanted)| *wanted == column.store),
-    });
-    concerned.map(|(_, column)| column.store).collect()
+    let holds_replicas = |store_index: usize| {
+        let goal_tables =
+            replicas.tables.iter().filter(|table| tables.iter().any(|name| **name == *table.name));
+        let mut regions = goal_tables.flat_map(|table| &table.regions);
+        regions.any(|(_, statuses)| statuses[store_index] != Mark::Nothing)
+    };
+
+    let mut stores = Vec::new();
+    for (index, summary) in replicas.stores.iter().enumerate() {
+        let is_relevant = if replicas_to_fix.is_empty() {
+            holds_replicas(index) && (summary.is_tiflash || !is_about_tiflash)
+        } else {
+            replicas_to_fix.iter().any(|(_, store)| *store == summary.store)
+        };
+        if is_relevant {
+            stores.push(summary.store);
+        }
+    }
+    stores
 }

@@ -1,4 +1,5 @@
-//! The header of every page, static or live.
+//! The header of every page, static or live: the links to the site's sections, and the language
+//! switch.
 
 use text::Lang;
 use yew::{AttrValue, Callback, Html, MouseEvent, Properties, component, html};
@@ -23,7 +24,7 @@ impl Section {
     const ALL: [Section; 6] =
         [Self::Playground, Self::Course, Self::Incidents, Self::Plan, Self::Lab, Self::Manual];
 
-    /// Its address, relative to the site's root.
+    /// The address of the section's first page, relative to the site's root.
     pub fn path(self, lang: Lang) -> String {
         let page = match self {
             Self::Playground => "playground.html",
@@ -48,7 +49,7 @@ impl Section {
     }
 }
 
-/// The folder of a language's pages.
+/// The folder of a language's pages, relative to the site's root.
 pub fn folder(lang: Lang) -> &'static str {
     match lang {
         Lang::En => "",
@@ -67,7 +68,7 @@ pub fn other_language(lang: Lang) -> Lang {
 #[derive(PartialEq, Properties)]
 pub struct Props {
     pub lang: Lang,
-    /// The path to the site's root. A single file has none, and so no links.
+    /// The path to the site's root. `None` in a standalone file, which has no links to sections.
     pub root: Option<AttrValue>,
     pub current: Section,
     /// The address of this page in the other language.
@@ -84,25 +85,29 @@ pub struct Props {
     pub children: Html,
 }
 
-/// The name of the site, its navigation and the page's controls, in one row.
+/// Renders the name of the site, its navigation and the page's own controls, in one row.
 #[component]
 pub fn SiteHeader(props: &Props) -> Html {
-    let (lang, other) = (props.lang, other_language(props.lang));
-    // Without `lang`, the English front page follows the browser's language.
+    let lang = props.lang;
+    let other = other_language(lang);
+    // Without the `lang` parameter, the English front page follows the browser's language.
     let home = props.root.as_ref().map(|root| match lang {
         Lang::En => format!("{root}index.html?lang=en"),
         Lang::Zh => format!("{root}{}index.html", folder(lang)),
     });
     let link = |section: Section| {
+        let root = props.root.as_ref()?;
         Some(html! {
-            <a href={format!("{}{}", props.root.as_ref()?, section.path(lang))}
+            <a href={format!("{root}{}", section.path(lang))}
                 aria-current={(section == props.current).then_some("true")}
                 onclick={props.onsection.reform(move |event| (section, event))}>
                 { section.name(lang) }
             </a>
         })
     };
-    // The lab's page holds a header for each language until the simulation has loaded.
+
+    // The ID includes the language, because the lab's page has a header for each language until
+    // the simulation has loaded.
     let id = format!("site-nav-{}", lang.tag());
     html! {
         <header class="site-header">

@@ -1,13 +1,14 @@
-//! The issue on GitHub that an incident tells.
+//! Links an incident to the GitHub issue that it reproduces.
 
-/// The name and address of the issue that an incident is named after.
+/// The label (such as `pd#1234`) and the URL of the issue that an incident is named after. `None`
+/// if the incident's `id` has neither the form `tikv-NUMBER` nor `pd-NUMBER`.
 pub fn issue(id: &str) -> Option<(String, String)> {
     let (repository, number) = id.split_once('-')?;
-    let is_issue = ["tikv", "pd"].contains(&repository) && number.parse::<u32>().is_ok();
-    is_issue.then(|| {
-        let address = format!("https://github.com/tikv/{repository}/issues/{number}");
-        (format!("{repository}#{number}"), address)
-    })
+    if !["tikv", "pd"].contains(&repository) || number.parse::<u32>().is_err() {
+        return None;
+    }
+    let url = format!("https://github.com/tikv/{repository}/issues/{number}");
+    Some((format!("{repository}#{number}"), url))
 }
 
 #[cfg(test)]

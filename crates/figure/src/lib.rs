@@ -1,7 +1,9 @@
 //! The HTML that the static pages and the live page share: the drawing of a scene, and the
-//! parts around it.
+//! header, layout and controls around it.
 //!
-//! [`Story::tell`] plays a scenario and keeps a [`Moment`] after each step, which [`moment`] draws.
+//! Start at `story.rs`. [`Story::from_scenario`] plays a scenario and records a [`Moment`] (the
+//! state of the clusters, with its texts) after each step. `moment.rs` renders a moment as HTML,
+//! `slides.rs` as a slide, and both use `drawing` to turn its scene into shapes and SVG.
 
 #![allow(clippy::wildcard_enum_match_arm, reason = "presentation picks a few variants of many")]
 

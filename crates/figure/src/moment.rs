@@ -1,4 +1,5 @@
-//! One moment of a story as HTML or as an SVG file: a headline, a sentence and a scene.
+//! Renders a *moment* (the state of the clusters after one step of a story) as HTML or as an SVG
+//! file: a headline, a sentence and a scene.
 
 use std::rc::Rc;
 
@@ -10,8 +11,8 @@ use crate::drawing::{self, Drawing, SceneView};
 use crate::story::Moment;
 use crate::terms::Glossary;
 
-/// The room that a static scene is laid out for. A page has every format, and its style sheet shows
-/// one that it need not scale down.
+/// The size that a static scene is laid out for. A page contains the scene in every format, and its
+/// style sheet shows one that fits without being scaled down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {
     /// A desktop window, or a 16:9 projector.
@@ -20,7 +21,7 @@ pub enum Format {
     Medium,
     /// A frame of 640 to 700 by 420 px.
     Low,
-    /// A phone, which has the sides of a contrast above each other.
+    /// A phone. The panels of two compared releases are stacked.
     Narrow,
 }
 
@@ -46,8 +47,8 @@ impl Format {
     }
 }
 
-/// A moment under an element ID, with `commands` above its scene. The parts of an interactive scene
-/// are buttons and switches.
+/// Renders a moment as a section with the element ID `id`, and `commands` above its scene. If the
+/// scene is `interactive`, its parts are buttons and switches.
 pub fn moment(
     moment: &Moment,
     id: &str,
@@ -55,7 +56,9 @@ pub fn moment(
     interactive: bool,
     glossary: &Glossary,
 ) -> Html {
-    let (title, lang) = (format!("{id}-title"), glossary.lang);
+    let title_id = format!("{id}-title");
+    let lang = glossary.lang;
+    // The scene is rendered in every format, and the style sheet shows the one that fits.
     let scene = |format: Format| {
         let Size { width, height, font } = format.size();
         html! {
@@ -66,8 +69,8 @@ pub fn moment(
         }
     };
     html! {
-        <section class="moment" id={id.to_owned()} aria-labelledby={title.clone()}>
-            <h2 id={title}>{ moment.title.get(lang) }</h2>
+        <section class="moment" id={id.to_owned()} aria-labelledby={title_id.clone()}>
+            <h2 id={title_id}>{ moment.title.get(lang) }</h2>
             <p class="say">{ glossary.linked_with_code(&moment.sentence(lang)) }</p>
             { commands }
             { for Format::ALL.map(scene) }
@@ -75,12 +78,13 @@ pub fn moment(
     }
 }
 
-/// The first side of a moment, as small as its text allows.
+/// Draws the first panel of a moment without its heading, as small as its text allows.
 pub fn thumbnail(moment: &Moment, lang: Lang) -> Drawing {
     let first = Moment { halves: moment.halves[..1].to_vec(), is_shared: true, ..moment.clone() };
     first.drawing(Size::new(350, 240), lang)
 }
 
+/// A moment as a standalone SVG file, in the wide format.
 pub fn svg_file(moment: &Moment, lang: Lang) -> String {
     let drawing = moment.drawing(Format::Wide.size(), lang);
     drawing::svg_file(moment.title.get(lang), &moment.sentence(lang), &drawing)

@@ -3,17 +3,17 @@
 
 use yew::{Html, html};
 
-/// The parts of the screen, from top to bottom. An empty part keeps its room.
+/// The parts of the screen, from top to bottom. An empty part still takes up its space.
 #[derive(Default)]
 pub struct Screen {
     pub headline: Html,
     pub sentence: Html,
-    /// The choice of distance and layers.
+    /// The controls for the zoom level and the layers.
     pub view: Html,
     /// Notices, which push the scene down instead of covering it.
     pub notices: Html,
     pub scene: Html,
-    /// The progress of the tour, or the way back to it.
+    /// The progress of the tour, or the link that returns to the tour.
     pub tour: Html,
     pub actions: Html,
     pub links: Html,
@@ -21,7 +21,7 @@ pub struct Screen {
     pub releases: Html,
 }
 
-/// The `main` element. It follows the header in an element of the class `app`.
+/// Renders the `main` element, which belongs after the header in an element of the class `app`.
 pub fn screen(parts: Screen) -> Html {
     html! {
         <main class="screen" id="screen" tabindex="-1">

@@ -1,4 +1,7 @@
-//! A story as slides of 16:9, and as the frames of an animation. Each is an SVG file.
+//! Renders a story as 16:9 slides, one for each *moment* (the state after a step), and as the
+//! frames of an animation. Each slide or frame is an SVG file.
+//!
+//! A *runbook* is a story that shows a procedure. Its slides also list the commands of each step.
 
 use text::Lang;
 
@@ -9,68 +12,83 @@ use crate::story::Moment;
 /// The time between two frames of a movement, in milliseconds. GIF needs a multiple of 10.
 const FRAME_MS: u32 = 50;
 
-/// The most lines of commands on a slide, and the most characters in one.
+/// The maximum number of command lines on a slide, and of characters in one line.
 const MOST_COMMANDS: usize = 6;
 const LONGEST_COMMAND: usize = 110;
 
-/// One picture of an animation.
+/// A finished step is shown for `MIN_STILL_MS` plus the time to read it, up to `MAX_STILL_MS`.
+const MIN_STILL_MS: u32 = 1_500;
+const MAX_STILL_MS: u32 = 8_000;
+
+/// Bytes suit both languages: a Chinese character has three, and takes about as long to read as
+/// three letters.
+const READING_MS_PER_BYTE: u32 = 30;
+
+/// One frame of an animation.
 pub struct Frame {
-    /// The slide.
+    /// The frame as an SVG file.
     pub svg: String,
-    /// How long it is shown, in milliseconds.
+    /// How long the frame is shown, in milliseconds.
     pub ms: u32,
-    /// Whether it is the end of a step, and no part of a movement.
+    /// Whether the frame shows a finished step, as opposed to the movement between two steps.
     pub is_still: bool,
 }
 
-/// A step under its title and its sentence. In a runbook, its commands are below.
+/// The slide of one moment: its title, its sentence, its scene and, in a runbook, its commands.
 pub fn slide(story: &Story, moment: &Moment, lang: Lang) -> String {
     let commands = commands(story, moment, lang);
     let drawing = moment.drawing(slide_scene(commands.len()), lang);
     slide_file(moment.title.get(lang), &moment.sentence(lang), &commands, &drawing)
 }
 
-/// The lines below a step's scene. All steps get as many, so that the scene keeps its size, and an
-/// ellipsis marks what does not fit.
+/// The command lines below a moment's scene. Every slide of a story gets the same number of lines,
+/// so that the scene keeps its size. An ellipsis marks text that does not fit.
 fn commands(story: &Story, moment: &Moment, lang: Lang) -> Vec<String> {
     if !story.is_runbook() {
         return Vec::new();
     }
     let counts = story.moments.iter().map(|moment| moment.commands.get(lang).lines().count());
-    let room = counts.max().unwrap_or(0).min(MOST_COMMANDS);
+    let line_count = counts.max().unwrap_or(0).min(MOST_COMMANDS);
+
     let shortened = |line: &str| match line.char_indices().nth(LONGEST_COMMAND) {
         Some((end, _)) => format!("{}…", &line[..end]),
         None => line.to_owned(),
     };
-    let mut lines = Vec::from_iter(moment.commands.get(lang).lines().map(shortened));
-    if room < lines.len() {
-        lines[room - 1] = "…".to_owned();
+    let mut lines: Vec<String> = moment.commands.get(lang).lines().map(shortened).collect();
+    if lines.len() > line_count {
+        lines[line_count - 1] = "…".to_owned();
     }
-    lines.resize(room, String::new());
+    lines.resize(line_count, String::new());
     lines
 }
 
-/// Each step moves out of the one before, as it does in the page, and stays until it has been read.
+/// The frames of a whole story. For each moment, the shapes move from the previous moment's
+/// drawing to the new one, as on the page, and then stand still long enough to read the text.
 pub fn animation(story: &Story, lang: Lang) -> Vec<Frame> {
     let mut frames = Vec::new();
-    let mut before: Option<Drawing> = None;
+    let mut previous_drawing: Option<Drawing> = None;
     for moment in &story.moments {
-        let (title, sentence) = (moment.title.get(lang), moment.sentence(lang));
+        let title = moment.title.get(lang);
+        let sentence = moment.sentence(lang);
         let commands = commands(story, moment, lang);
         let drawing = moment.drawing(slide_scene(commands.len()), lang);
-        if let Some(before) = before.as_ref().filter(|before| before.moves_to(&drawing)) {
-            let movement = Movement::between(before, &drawing);
-            for ms in (FRAME_MS..MOVEMENT_MS as u32).step_by(FRAME_MS as usize) {
-                let between = movement.frame(f64::from(ms) / MOVEMENT_MS);
-                let svg = slide_file(title, &sentence, &commands, &between);
+
+        if let Some(previous) = &previous_drawing
+            && previous.moves_to(&drawing)
+        {
+            let movement = Movement::between(previous, &drawing);
+            for elapsed_ms in (FRAME_MS..MOVEMENT_MS as u32).step_by(FRAME_MS as usize) {
+                let interpolated = movement.frame(f64::from(elapsed_ms) / MOVEMENT_MS);
+                let svg = slide_file(title, &sentence, &commands, &interpolated);
                 frames.push(Frame { svg, ms: FRAME_MS, is_still: false });
             }
         }
-        // A Chinese character has three bytes, and takes about three letters' time to read.
-        let reading_ms = 30 * (title.len() + sentence.len() + commands.concat().len()) as u32;
+
+        let text_bytes = title.len() + sentence.len() + commands.concat().len();
+        let still_ms = (MIN_STILL_MS + READING_MS_PER_BYTE * text_bytes as u32).min(MAX_STILL_MS);
         let svg = slide_file(title, &sentence, &commands, &drawing);
-        frames.push(Frame { svg, ms: (1_500 + reading_ms).min(8_000), is_still: true });
-        before = Some(drawing);
+        frames.push(Frame { svg, ms: still_ms, is_still: true });
+        previous_drawing = Some(drawing);
     }
     frames
 }

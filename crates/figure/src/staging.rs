@@ -1,5 +1,8 @@
-//! Turns a step's `look` lines, which select what is shown, into its scene, its *sides* (one panel
-//! per cluster) and its texts. Stories, lessons and the tour all use this, so they cannot disagree.
+//! Decides what is shown after a step of a scenario: the scene, the panels and their texts.
+//! Stories, lessons and the tour all use this module, so they cannot disagree.
+//!
+//! A step's `look` lines are parsed into *scene specs*. Each selects tables, stores and layers, and
+//! has a sentence, either for one release or for all. A *panel* (or side) shows one cluster.
 
 use scenario::story::Look;
 use scenario::{Scenario, Step};
@@ -9,75 +12,80 @@ use view::ClusterView;
 use view::picture::{Heading, look_alike};
 use view::scene::{Distance, Layer, Scene};
 
-/// The clusters that a picture shows.
+/// Which of the compared clusters get a panel in the picture.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Sides {
-    /// One panel stands for all.
+    /// One panel stands for all clusters.
     #[default]
     Shared,
-    /// The cluster at this place alone, under the name of its release.
+    /// Only the cluster with this index, under the name of its release.
     One(usize),
-    /// A contrast.
+    /// One panel for each cluster, side by side.
     All,
 }
 
-/// The `look` of a step for one release: its own, or else the one for all.
+/// The scene spec that a step has for `release`, or else its spec for all releases.
 pub fn look_for(step: &Step, release: Option<Release>) -> Option<&Look> {
-    let own = step.looks.iter().find(|look| look.release.is_some() && look.release == release);
-    own.or(step.looks.iter().find(|look| look.release.is_none()))
+    let specific = step.looks.iter().find(|spec| spec.release.is_some() && spec.release == release);
+    specific.or(step.looks.iter().find(|spec| spec.release.is_none()))
 }
 
-/// The scene that some `look` lines select together. The first one gives the subject.
-pub fn scene_of(looks: &[Look]) -> Option<Scene> {
-    let first = looks.first()?;
-    let open = looks.iter().find_map(|look| look.open);
-    let mut scene = Scene::at(open.map_or(Distance::Cluster, Distance::Region));
+/// Merges scene specs into one scene; `None` if there are none. The first spec gives the subject.
+pub fn scene_of(specs: &[Look]) -> Option<Scene> {
+    let first = specs.first()?;
+    let open_region = specs.iter().find_map(|spec| spec.open);
+    let mut scene = Scene::at(open_region.map_or(Distance::Cluster, Distance::Region));
     scene.subject = first.subject.clone();
     scene.is_staged = true;
-    scene.measure = looks.iter().find_map(|look| look.measure);
-    for look in looks {
-        scene.stores.extend(&look.stores);
+    scene.measure = specs.iter().find_map(|spec| spec.measure);
+
+    // Stores add up. If specs disagree about a layer, the later one wins.
+    for spec in specs {
+        scene.stores.extend(&spec.stores);
         for layer in Layer::ALL {
-            let is_on = scene.layers.has(layer) || look.with.has(layer);
-            scene.layers = scene.layers.with(layer, is_on && !look.without.has(layer));
+            let is_on = scene.layers.has(layer) || spec.with.has(layer);
+            scene.layers = scene.layers.with(layer, is_on && !spec.without.has(layer));
         }
     }
     Some(scene)
 }
 
-/// The scene of a step of this scenario, if the step has a `look`.
+/// The scene of a step; `None` if the step has no `look` line.
 pub fn scene_in(scenario: &Scenario, step: &Step) -> Option<Scene> {
     Some(Scene { counts_rest: !scenario.is_tour(), ..scene_of(&step.looks)? })
 }
 
-/// Which panels to show at the end of a step, for clusters in these releases and states. One panel
-/// is enough while the clusters look alike and the step has the same `look` for all.
+/// Which panels to show at the end of a step. `releases` and `views` have an entry for each
+/// cluster. One panel is enough while the clusters look alike and have the same scene spec.
 pub fn sides_of(step: &Step, releases: &[Option<Release>], views: &[&ClusterView]) -> Sides {
-    let only = step.looks.iter().find(|look| look.is_only);
-    if let Some(index) =
-        only.and_then(|look| releases.iter().position(|release| *release == look.release))
+    // A spec can ask for its release to be shown alone.
+    if let Some(spec) = step.looks.iter().find(|spec| spec.is_only)
+        && let Some(index) = releases.iter().position(|release| *release == spec.release)
     {
         return Sides::One(index);
     }
-    let first = look_for(step, releases[0]);
-    let says_the_same = releases.iter().all(|release| look_for(step, *release) == first);
-    if says_the_same && views[1..].iter().all(|view| look_alike(view, views[0])) {
+
+    let first_spec = look_for(step, releases[0]);
+    let have_same_spec = releases.iter().all(|release| look_for(step, *release) == first_spec);
+    if have_same_spec && views[1..].iter().all(|view| look_alike(view, views[0])) {
         Sides::Shared
     } else {
         Sides::All
     }
 }
 
-/// The heading of a side: the outcome that its `look` states, or else the role of its release.
+/// The heading of a cluster's panel: the name of its release, and the outcome that its scene spec
+/// states. Without an outcome, the heading says whether the release has the bug or the fix.
 pub fn heading(
     scenario: &Scenario,
-    look: Option<&Look>,
+    spec: Option<&Look>,
     cluster_release: Option<Release>,
     lang: Lang,
 ) -> Heading {
     // Two releases are a bug and its fix only if the scenario expects something of them.
     let has_bug = !scenario.expectations.is_empty() || scenario.warm_up().is_some();
-    let role = match (look.and_then(|look| look.outcome.as_ref()), scenario.releases.pair()) {
+    let stated_outcome = spec.and_then(|spec| spec.outcome.as_ref());
+    let role = match (stated_outcome, scenario.releases.pair()) {
         (Some((_, outcome)), _) => outcome.get(lang),
         _ if cluster_release == Some(Release::Proposed) => lang.text("figure-unreleased"),
         (None, Some([faulty, _])) if has_bug && cluster_release == Some(faulty) => {
@@ -88,32 +96,34 @@ pub fn heading(
         }
         (None, _) => "",
     };
-    let release = cluster_release.map_or_else(
-        || text!(lang, "release-custom"),
-        |cluster_release| release(cluster_release, lang),
-    );
-    Heading { release, role: role.to_owned() }
+
+    let name = match cluster_release {
+        Some(cluster_release) => release(cluster_release, lang),
+        None => text!(lang, "release-custom"),
+    };
+    Heading { release: name, role: role.to_owned() }
 }
 
-/// The sentence of a step. If the panels have different ones, each is prefixed with its release.
-pub fn sentence<'a>(looks: impl Iterator<Item = &'a Look>, lang: Lang) -> String {
+/// The narrator's sentence for a step, from the scene specs of its panels. If their sentences
+/// differ, each is prefixed with its release.
+pub fn sentence<'a>(specs: impl Iterator<Item = &'a Look>, lang: Lang) -> String {
     let mut narrated: Vec<&Look> =
-        looks.filter(|look| !look.sentence.get(lang).is_empty()).collect();
-    narrated.dedup_by_key(|look| &look.sentence);
+        specs.filter(|spec| !spec.sentence.get(lang).is_empty()).collect();
+    narrated.dedup_by_key(|spec| &spec.sentence);
     if let [only] = narrated[..] {
         return only.sentence.get(lang).to_owned();
     }
-    let labeled = |look: &&Look| match look.release {
-        Some(own) => {
-            let (name, sentence) = (release(own, lang), look.sentence.get(lang));
-            text!(lang, "figure-said-of", release = name.trim_start_matches("TiKV "), sentence)
-        }
-        None => look.sentence.get(lang).to_owned(),
+
+    let with_release_prefix = |spec: &&Look| {
+        let sentence = spec.sentence.get(lang);
+        let Some(spec_release) = spec.release else { return sentence.to_owned() };
+        let name = release(spec_release, lang);
+        text!(lang, "figure-said-of", release = name.trim_start_matches("TiKV "), sentence)
     };
-    narrated.iter().map(labeled).collect::<Vec<_>>().join(" ")
+    narrated.iter().map(with_release_prefix).collect::<Vec<_>>().join(" ")
 }
 
-/// `TiKV 8.5.2`, or a description of a release that has no version number.
+/// The name of a release on the screen: `TiKV 8.5.2`, or a description if it has no version number.
 pub fn release(release: Release, lang: Lang) -> String {
     match (release, release.name().strip_prefix("before-")) {
         (Release::Proposed, _) => lang.text("figure-proposed").to_owned(),

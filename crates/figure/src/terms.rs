@@ -32,46 +32,48 @@ const EXPLAINED: [(&str, Option<&str>); 23] = [
     ("pd", None),
 ];
 
-/// The entries of `EXPLAINED`, each with its Chinese name.
+/// The glossary entries of the terms that get links, each with its Chinese name if it has one.
 pub fn explained() -> impl Iterator<Item = (&'static Entry, Option<&'static str>)> {
     let entry = |id: &str| GLOSSARY.iter().find(|entry| entry.id == id);
     let zh = |key: Option<&'static str>| key.map(|key| Lang::Zh.text(key));
     EXPLAINED.iter().filter_map(move |(id, key)| Some((entry(id)?, zh(*key))))
 }
 
-/// A term as the glossary lists it. In Chinese, its name in TiDB's documentation follows.
+/// A term as the glossary lists it. In Chinese, the name from TiDB's documentation is appended.
 pub fn name(entry: &Entry, lang: Lang) -> String {
-    match explained().find(|(it, _)| *it == entry) {
+    match explained().find(|(candidate, _)| *candidate == entry) {
         Some((_, Some(zh))) if lang == Lang::Zh => format!("{} ({zh})", entry.term),
         _ => entry.term.to_owned(),
     }
 }
 
-/// Where the terms of a page lead. Each link also has the meaning as its tooltip.
+/// Links the terms in a page's text to their explanations. Each link has the meaning as a tooltip.
 #[derive(Clone)]
 pub struct Glossary {
     pub lang: Lang,
-    /// The address of the page that lists the terms; empty if the page itself does.
+    /// The address of the page that lists the terms; empty if that is the current page.
     pub page: String,
 }
 
 impl Glossary {
-    /// The sentence, with its first two terms as links, each once.
+    /// Renders a sentence, with its first two distinct terms as links.
     pub fn linked(&self, sentence: &str) -> Html {
         self.link(sentence, 2, &mut Vec::new())
     }
 
-    /// A longer text, with each term that it explains as a link, and with what stands in backquotes
-    /// as code.
+    /// Renders a longer text, with a link at the first use of each term. Parts in backquotes
+    /// become code.
     pub fn linked_with_code(&self, text: &str) -> Html {
         let mut linked = Vec::new();
         with_code_and(text, |part| self.link(part, EXPLAINED.len(), &mut linked))
     }
 
-    /// Turns terms into links and records them in `linked`, each once, up to `max_links` in all.
+    /// Renders `text` with terms as links. `linked` holds the IDs of the terms that already have a
+    /// link: these are skipped, and new ones are added until there are `max_links`.
     fn link(&self, text: &str, max_links: usize, linked: &mut Vec<&'static str>) -> Html {
         let text = unbroken(text);
-        let (mut rest, mut parts) = (text.as_str(), Vec::new());
+        let mut rest = text.as_str();
+        let mut parts = Vec::new();
         while linked.len() < max_links
             && let Some((start, length, entry)) = first_term(rest, linked)
         {
@@ -93,8 +95,9 @@ impl Glossary {
 fn unbroken(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for c in text.chars() {
-        let word = out.strip_suffix(' ').unwrap_or_default();
-        if c.is_ascii_digit() && word.ends_with(char::is_alphabetic) {
+        let follows_word =
+            out.strip_suffix(' ').is_some_and(|before| before.ends_with(char::is_alphabetic));
+        if c.is_ascii_digit() && follows_word {
             out.pop();
             out.push('\u{a0}');
         }
@@ -103,47 +106,52 @@ fn unbroken(text: &str) -> String {
     out
 }
 
-/// A text with what stands in backquotes as code.
+/// Renders a text, with the parts in backquotes as code.
 pub fn with_code(text: &str) -> Html {
     with_code_and(text, |part| html! { { part.to_owned() } })
 }
 
-fn with_code_and(text: &str, mut other: impl FnMut(&str) -> Html) -> Html {
-    let parts = text.split('`').enumerate().map(|(at, part)| match at % 2 {
-        0 => other(part),
-        _ => html! { <code>{ part.to_owned() }</code> },
+/// Renders the parts of `text` in backquotes as code, and the other parts with `render_plain`.
+fn with_code_and(text: &str, mut render_plain: impl FnMut(&str) -> Html) -> Html {
+    let parts = text.split('`').enumerate().map(|(index, part)| {
+        let is_code = index % 2 == 1;
+        if is_code {
+            html! { <code>{ part.to_owned() }</code> }
+        } else {
+            render_plain(part)
+        }
     });
     parts.collect()
 }
 
 /// The start, length and entry of the first term in `text` that is not in `linked`. Of two that
-/// start at the same place, the longer wins.
+/// start at the same position, the longer wins.
 fn first_term(text: &str, linked: &[&str]) -> Option<(usize, usize, &'static Entry)> {
-    let others = explained().filter(|(entry, _)| !linked.contains(&entry.id));
-    let found = others.filter_map(|(entry, zh)| {
-        let in_chinese = || zh.and_then(|zh| Some((text.find(zh)?, zh.len())));
-        let (at, length) = find(text, entry.term).or_else(in_chinese)?;
-        Some((at, std::cmp::Reverse(length), entry))
+    let unlinked = explained().filter(|(entry, _)| !linked.contains(&entry.id));
+    let occurrences = unlinked.filter_map(|(entry, chinese_name)| {
+        let find_chinese = || chinese_name.and_then(|name| Some((text.find(name)?, name.len())));
+        let (start, length) = find(text, entry.term).or_else(find_chinese)?;
+        Some((start, length, entry))
     });
-    let (at, length, entry) = found.min_by_key(|(at, length, _)| (*at, *length))?;
-    Some((at, length.0, entry))
+    occurrences.min_by_key(|(start, length, _)| (*start, std::cmp::Reverse(*length)))
 }
 
-/// The start and length of `term` as a whole word in `text`, also in the plural.
+/// The start and length of the first use of `term` as a whole word in `text`, singular or plural.
 fn find(text: &str, term: &str) -> Option<(usize, usize)> {
     let is_letter = |c: char| c.is_ascii_alphanumeric() || c == '_';
     // The first letter may be capitalized, so search for the rest and then check that letter.
     let (first, rest) = term.split_at(1);
-    text.match_indices(rest).find_map(|(start, _)| {
-        let start = start.checked_sub(1).filter(|start| text.is_char_boundary(*start))?;
+    text.match_indices(rest).find_map(|(rest_start, _)| {
+        let start = rest_start.checked_sub(1).filter(|start| text.is_char_boundary(*start))?;
         if !text[start..=start].eq_ignore_ascii_case(first) {
             return None;
         }
+
         let after = &text[start + term.len()..];
-        let plural = usize::from(after.starts_with('s'));
+        let suffix_length = usize::from(after.starts_with('s'));
         let is_word =
-            !text[..start].ends_with(is_letter) && !after[plural..].starts_with(is_letter);
-        is_word.then_some((start, term.len() + plural))
+            !text[..start].ends_with(is_letter) && !after[suffix_length..].starts_with(is_letter);
+        is_word.then_some((start, term.len() + suffix_length))
     })
 }
 

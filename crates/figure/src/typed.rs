@@ -1,4 +1,5 @@
-//! The lines of a scenario's step, as the commands that an operator would type for a real cluster.
+//! Converts the lines of a scenario's step into the commands that an operator would type for a real
+//! cluster. A command is *real* if a real tool accepts it, and not only the simulation.
 
 use scenario::{
     Bound, Condition, Line, Measure, Query, Request, Scenario, Step, Text, Wait, is_real,
@@ -12,7 +13,8 @@ use view::words::phrases;
 pub(crate) fn of_cure(step: &Step, scenario: &Scenario) -> Text {
     Text::of(|lang| {
         let lines = step.lines.iter().map(|line| {
-            // The request knows only the first of the patch releases that behave alike.
+            // Keep the author's version number: the parsed request knows only the first of the
+            // patch releases that behave alike.
             if line.written.starts_with("tiup cluster upgrade ") {
                 line.written.clone()
             } else {
@@ -23,20 +25,24 @@ pub(crate) fn of_cure(step: &Step, scenario: &Scenario) -> Text {
     })
 }
 
-/// The real commands of a step as its author wrote them, with what has to be waited for. Its other
-/// lines make the failure happen, and nobody should copy those.
+/// The real commands of a step as its author wrote them, and the waits that follow them. The other
+/// lines, which inject the failure, are left out because nobody should copy them.
 pub(crate) fn of_step(step: &Step, scenario: &Scenario) -> Text {
     Text::of(|lang| {
         let mut shown = Vec::new();
+        // The range includes the end, because a manual command may follow the last line.
         for index in 0..=step.lines.len() {
             for manual in step.manual_before(index) {
                 shown.push(format!("# {}\n{manual}", lang.text("story-not-simulated")));
             }
             let Some(Line { written, request, .. }) = step.lines.get(index) else { break };
-            let is_awaited = matches!(request, Request::Wait(Wait::Until { .. }));
+
+            // A wait is of interest only after a command.
+            let waits_after_command =
+                matches!(request, Request::Wait(Wait::Until { .. })) && !shown.is_empty();
             if is_real(written) {
                 shown.push(written.clone());
-            } else if is_real(&request.to_string()) || is_awaited && !shown.is_empty() {
+            } else if is_real(&request.to_string()) || waits_after_command {
                 shown.push(of_request(request, scenario, lang));
             }
         }
@@ -44,7 +50,7 @@ pub(crate) fn of_step(step: &Step, scenario: &Scenario) -> Text {
     })
 }
 
-/// The command for a real cluster, or a `#` comment if only the simulation has such a request.
+/// A request as a command for a real cluster, or as a `#` comment if there is no such command.
 fn of_request(request: &Request, scenario: &Scenario, lang: Lang) -> String {
     let text = match request {
         Request::Wait(Wait::Until { condition, .. }) => wait_until(condition, lang),
@@ -68,17 +74,18 @@ fn of_request(request: &Request, scenario: &Scenario, lang: Lang) -> String {
     if is_real(&text) { scenario.named(text) } else { format!("# {text}") }
 }
 
-/// A wait as a sentence. Most goals are clauses already, and the usual others get words here.
+/// The instruction to wait until `condition` holds, as a sentence. Most conditions reuse their
+/// wording as an exercise's goal; common ones where that does not fit have their own text.
 fn wait_until(condition: &Condition, lang: Lang) -> String {
-    let of_stores = |key, ids: &[StoreId]| {
+    let with_stores = |key, ids: &[StoreId]| {
         let stores = lang.list(&Vec::from_iter(ids.iter().map(StoreId::to_string)));
         lang.format(key, &[("count", &ids.len()), ("stores", &stores)])
     };
     let goal = phrases::goal(condition, true, lang);
     match condition {
-        Condition::Running(ids) => of_stores("cure-wait-running", ids),
-        Condition::Down(ids) => of_stores("cure-wait-down", ids),
-        Condition::Disconnected(ids) => of_stores("cure-wait-disconnected", ids),
+        Condition::Running(ids) => with_stores("cure-wait-running", ids),
+        Condition::Down(ids) => with_stores("cure-wait-down", ids),
+        Condition::Disconnected(ids) => with_stores("cure-wait-disconnected", ids),
         Condition::Within(measure, bound) => {
             let bound = match *bound {
                 Bound::AtMost(0) => 0.to_string(),
@@ -95,7 +102,8 @@ fn wait_until(condition: &Condition, lang: Lang) -> String {
                 _ => text!(lang, "cure-wait-for", goal),
             }
         }
-        // These begin with a name, which keeps its case.
+        // These goals begin with a name, which keeps its case. The others continue the sentence in
+        // lower case.
         Condition::Healthy(_)
         | Condition::Alert(_)
         | Condition::PdHasLeader

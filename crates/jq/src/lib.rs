@@ -1,5 +1,5 @@
-//! `--jq`: what a filter of jq makes of a text in JSON. pd-ctl hands both to the program `jq -c`;
-//! here jaq does it.
+//! The `--jq` option: applies a jq filter to a JSON text. The real pd-ctl runs `jq -c`; this crate
+//! uses jaq, a Rust implementation of jq.
 
 pub mod limits;
 
@@ -14,22 +14,23 @@ use wasm_bindgen::prelude::wasm_bindgen;
 
 use limits::{Limit, MAX_OUTPUT_MIB, refusal};
 
-/// What pd-ctl prints with `--jq`: a line for each value that the filter gives, or jq's error.
+/// The output of pd-ctl with `--jq`: a line for each value that the filter yields, or jq's error.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen)]
 pub fn filter(json: &str, filter: &str) -> String {
     evaluate(json, filter).unwrap_or_else(refusal)
 }
 
-/// The same as [`filter`], for a caller that needs to tell a refusal from output.
+/// Like [`filter`], but returns an exceeded limit as an error instead of as a message.
 ///
 /// # Errors
 /// [`Limit::Output`]. The caller enforces the other [`limits`].
 pub fn evaluate(json: &str, filter: &str) -> Result<String, Limit> {
     let mut output = Output::default();
-    // jq prints what came before an error, too.
+    // Like jq, print an error after the values that came before it.
     let written = write_values(json, filter, &mut output)
         .or_else(|error| writeln!(output, "jq: error: {error}"));
     written.map_err(|_| Limit::Output)?;
+    // Drop the final newline.
     output.text.pop();
     Ok(output.text)
 }
@@ -43,36 +44,41 @@ struct Output {
 
 impl Write for Output {
     fn write_str(&mut self, text: &str) -> fmt::Result {
-        self.is_full |= MAX_OUTPUT_MIB << 20 < self.text.len() + text.len();
+        let max_bytes = MAX_OUTPUT_MIB << 20;
+        self.is_full |= self.text.len() + text.len() > max_bytes;
         if self.is_full { Err(fmt::Error) } else { self.text.write_str(text) }
     }
 }
 
+/// Compiles `filter`, runs it on `json`, and writes one line per value. The error is the message
+/// for jq to print.
 fn write_values(json: &str, filter: &str, output: &mut Output) -> Result<(), String> {
     let arena = Arena::default();
     let definitions = jaq_core::defs().chain(jaq_std::defs()).chain(jaq_json::defs());
     let modules = Loader::new(definitions).load(&arena, File { code: filter, path: () });
     let modules = modules.map_err(|_| format!("syntax error in the filter: {filter}"))?;
-    // The machine's clock is not the simulated one, and a browser's module has none.
+
+    // Omit `now`: the machine's clock is not the simulated one, and wasm has no clock.
     let standard = jaq_std::funs().filter(|(name, ..)| *name != "now");
     // Reading the environment panics in a browser.
     let standard = standard.filter(|(name, ..)| *name != "env" || !cfg!(target_arch = "wasm32"));
     let functions = jaq_core::funs().chain(standard).chain(jaq_json::funs());
     let compiled = Compiler::default().with_funs(functions).compile(modules);
     let compiled = compiled.map_err(|errors| {
-        let unknown = errors.iter().flat_map(|(_, errors)| errors);
-        let names: Vec<String> = unknown
-            .map(|(name, what)| format!("{} {name} is not defined", what.as_str()))
+        let undefined = errors.iter().flat_map(|(_, errors)| errors);
+        let names: Vec<String> = undefined
+            .map(|(name, kind)| format!("{} {name} is not defined", kind.as_str()))
             .collect();
         names.join("\n")
     })?;
+
     let input = read::parse_single(json.as_bytes()).map_err(|error| error.to_string())?;
     let context = Ctx::<JustLut<Val>>::new(&compiled.lut, Vars::new([]));
     for value in compiled.id.run((context, input)) {
         match value.map_err(Exn::get_err) {
             Ok(value) => writeln!(output, "{value}").map_err(|error| error.to_string())?,
             Err(Ok(error)) => return Err(error.to_string()),
-            // jaq's `unwrap_valr` would exit the process.
+            // The filter called `halt`. jaq's own `unwrap_valr` would exit the process here.
             Err(Err(halt)) => match halt.get_halt().unwrap_or_default() {
                 0 => break,
                 status => return Err(format!("halted with status {status}")),

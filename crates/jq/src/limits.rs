@@ -1,5 +1,6 @@
-//! The limits of one filter, shared by the program and the lab. jaq cannot be interrupted, so the
-//! caller runs a filter in a process or worker of its own, and ends that at a limit.
+//! The resource limits of a jq filter, shared by the command-line program and the lab. jaq cannot
+//! be interrupted, so the caller runs a filter in its own process or worker, and kills it at a
+//! limit.
 
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -25,7 +26,7 @@ pub enum Limit {
     Output,
 }
 
-/// The line that is printed in place of the filter's output.
+/// The error line that replaces the output of a filter that has exceeded a limit.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen)]
 pub fn refusal(limit: Limit) -> String {
     let limit = match limit {

@@ -1,5 +1,9 @@
-//! A real cluster in the simulation: as the start of a search, as a run file for the lab, or as one
-//! with a cure to play in the playground.
+//! Recreates a real cluster in the simulation, from the [`Report`] on its pd-ctl output files.
+//!
+//! There are three entry points: [`initial_state`] gives the initial state for a search,
+//! [`lab_run_file`] a run file for the lab, and [`cure_run_file`] a run file that plays one cure (a
+//! recommended repair) in the playground. A run file is a scenario followed by the record of how
+//! far to play it.
 //!
 //! Run files should be made from the reports of masked snapshots, since a link can share a run.
 
@@ -16,46 +20,65 @@ use text::{Lang, text};
 
 pub use cures::CureId;
 
-/// The most Regions that a run has. Of a larger cluster, the lab gets the affected ones: those that
-/// have lost their majority; or, without any, those that have lost a member.
+/// The limit on Regions in a run. For a larger cluster, the lab gets only the affected ones.
 const MOST_REGIONS: usize = 20_000;
 
-/// The cluster in its own release and the latest, with the recovery and the return of stores as
-/// steps to try. `None` if the lab cannot show it.
+/// The run file that compares the cluster in its own release and the latest. Optional steps bring
+/// back stores or run the unsafe recovery. `None` if the lab cannot show the cluster.
 pub fn cluster(report: &Report<'_>) -> Option<String> {
     let Report { input, plan, lang, .. } = report;
-    let all = input.with_ranges();
-    let least = match (MOST_REGIONS < all.len(), plan.regions.lost(), plan.regions.degraded) {
-        (true, 1.., _) => Standing::MajorityLost,
-        (true, 0, 1..) => Standing::Degraded,
-        (true, 0, 0) | (false, _, _) => Standing::Untouched,
-    };
-    let is_failed = |store| !plan.recovery.is_alive(store);
-    let is_shown = |region: &&Region| least <= quorum::standing(region, is_failed).0;
-    let regions: Vec<&Region> = all.iter().filter(is_shown).take(MOST_REGIONS).collect();
+    let regions = regions_for_lab(report);
+    // The lab always compares two releases, even if the cluster's own is the latest or unknown.
     let releases = match diagnosis::releases(input)[..] {
-        [own, latest, ..] => [own, latest],
+        [current, latest, ..] => [current, latest],
         [only] => [Release::V8_5_2, only],
         [] => [Release::V8_5_2, Release::V8_5_8],
     };
     let mut steps = first_step(report, &plan.failed);
-    let recovery = advice::recovery(report).filter(|cure| !cure.gives_up.is_empty());
-    let starts = diagnosis::sets(input, plan).iter();
-    for set in starts.filter(|set| set.iter().all(|id| input.stores.contains_key(id))) {
+
+    // One step for each set of failed stores that is worth starting again.
+    let store_sets = diagnosis::sets(input, plan).iter();
+    for set in store_sets.filter(|set| set.iter().all(|id| input.stores.contains_key(id))) {
         let title = text!(*lang, "live-start", stores = ids(set));
         let wait = "wait until all regions led for at most 10m".to_owned();
         steps += &step("optional step", &title, "", *lang);
         steps += &[format!("start store {}", ids(set)), wait].map(indented).concat();
     }
-    if let Some(lines) = recovery.and_then(|cure| cures::lines(report, &cure)) {
+
+    if let Some(recovery) = advice::recovery(report)
+        && !recovery.gives_up.is_empty()
+        && let Some(lines) = cures::lines(report, &recovery)
+    {
         steps += &step("optional step", lang.text("live-recover"), "", *lang);
         steps.extend(lines.into_iter().map(indented));
     }
     run(report, &regions, &releases, &steps)
 }
 
-/// All Regions of the cluster, unchecked and however many, and the commands that bring about the
-/// rest of its state. `None` if the files lack something that a scenario needs.
+/// All Regions, if they fit into a run. Otherwise, as many as fit of the worst affected: those that
+/// have lost their majority or, if there are none, those that have lost a peer.
+fn regions_for_lab<'a>(report: &'a Report<'_>) -> Vec<&'a Region> {
+    let Report { input, plan, .. } = report;
+    let all = input.with_ranges();
+    let is_too_large = all.len() > MOST_REGIONS;
+    let mildest_shown = if is_too_large && plan.regions.lost() > 0 {
+        Standing::MajorityLost
+    } else if is_too_large && plan.regions.degraded > 0 {
+        Standing::Degraded
+    } else {
+        Standing::Untouched
+    };
+
+    let is_failed = |store| !plan.recovery.is_alive(store);
+    let is_shown = |region: &&Region| {
+        let (quorum_state, ..) = quorum::standing(region, is_failed);
+        quorum_state >= mildest_shown
+    };
+    all.iter().filter(is_shown).take(MOST_REGIONS).collect()
+}
+
+/// The initial state for a search: a setup with all Regions, neither validated nor limited in size,
+/// and the commands that recreate the rest of the state. `None` if a scenario cannot describe it.
 pub fn start(report: &Report<'_>) -> Option<(Setup, Vec<Command>)> {
     let input = report.input;
     if !input.is_complete() || input.without_range != 0 || input.has_keyspaces {
@@ -65,30 +88,38 @@ pub fn start(report: &Report<'_>) -> Option<(Setup, Vec<Command>)> {
     for store in &mut setup.stores {
         store.running &= !report.plan.failed.contains(&store.meta.id);
     }
-    let command = |line: &String| {
-        let Ok(Request::Command(command)) = scenario::parse(line) else { return None };
-        Some(command)
-    };
-    Some((setup, state::commands(report).iter().map(command).collect::<Option<_>>()?))
+
+    let mut commands = Vec::new();
+    for line in state::commands(report) {
+        let Ok(Request::Command(command)) = scenario::parse(&line) else { return None };
+        commands.push(command);
+    }
+    Some((setup, commands))
 }
 
-/// The cluster in its own release at the moment of the files. The next step is the cure with this
-/// ID. `None` unless it [`can_play`].
+/// The run file that opens the cluster in its own release, in the state of the files, with the cure
+/// `id` as the next step. `None` if there is no such cure, or [`can_play`] rejects it.
 pub fn cure(report: &Report<'_>, id: &str) -> Option<String> {
     let Report { input, plan, lang, .. } = report;
     let id = CureId::all(report).into_iter().find(|known| known.to_string() == id)?;
-    let cure = id.cure(report).filter(|_| can_play(report, id))?;
+    let cure = id.cure(report)?;
+    if !can_play(report, id) {
+        return None;
+    }
+
     let stopped = [&plan.failed[..], &plan.assumed_to_return].concat();
     let mut steps = first_step(report, &stopped);
     steps += &step("step", lang.text("live-cure"), lang.text("live-cure-text"), *lang);
     steps.extend(cures::lines(report, &cure)?.into_iter().map(indented));
     // PD and the leaders need some heartbeats to see what a command has changed.
     steps += &indented("wait 2m".to_owned());
+
     let regions: Vec<&Region> = input.with_ranges().iter().collect();
     run(report, &regions, &diagnosis::releases(input)[..1], &steps)
 }
 
-/// Whether a run can have the whole cluster, the fault that this cure is for, and all its steps.
+/// Whether the simulation can reproduce the whole cluster, the fault that this cure repairs, and
+/// all of the cure's steps.
 pub fn can_play(report: &Report<'_>, id: CureId) -> bool {
     let input = report.input;
     input.regions.len() <= MOST_REGIONS
@@ -98,76 +129,95 @@ pub fn can_play(report: &Report<'_>, id: CureId) -> bool {
         })
 }
 
-/// The run file, which ends where the first step does.
+/// Assembles the run file from a scenario header, the cluster with `regions`, and `steps` in
+/// scenario syntax. The run opens after the first step. `None` if the result does not parse.
 fn run(
     report: &Report<'_>,
     regions: &[&Region],
     releases: &[Release],
     steps: &str,
 ) -> Option<String> {
-    let (lang, tag) = (report.lang, tag(report.lang));
-    let (shown, count) = (regions.len(), report.input.regions.len());
-    let is_part = shown < report.input.with_ranges().len();
+    let lang = report.lang;
+    let tag = tag(lang);
+    let shown = regions.len();
+    let count = report.input.regions.len();
+    let is_partial = shown < report.input.with_ranges().len();
     let names: Vec<&str> = releases.iter().map(|release| release.name()).collect();
+
     let head = [
         "scenario my-cluster".to_owned(),
         format!(
             "title {tag} {}",
-            lang.text(if is_part { "live-title-part" } else { "live-title" })
+            lang.text(if is_partial { "live-title-part" } else { "live-title" })
         ),
         format!("opening {tag} {}", text!(lang, "live-opening", shown, count)),
         "end 24h".to_owned(),
         format!("releases {}", names.join(" ")),
-        // The cluster is replaced below.
+        // A placeholder that lets the header parse. The real setup replaces it below.
         "store 1 tikv".to_owned(),
     ];
     let mut scenario = Scenario::parse("my-cluster", &(head.join("\n") + "\n" + steps)).ok()?;
     scenario.setup = state::setup(report, regions);
+
     let clusters = names.iter().map(|name| format!("cluster {name}"));
     let record = clusters.chain(["at 0s step 1".to_owned(), "until 1m".to_owned()]);
     let file = format!("{scenario}\nrun\n{}", record.map(indented).collect::<String>());
+    // Check that the lab will be able to open the file.
     Saved::from_file("my-cluster", &file).ok()?;
     Some(file)
 }
 
-/// The step that brings about the state in the files. The stores begin alive and are stopped, so
-/// that PD has heard of each Region.
+/// The step that recreates the state in the files. The `stopped` stores begin alive and are stopped
+/// here, so that PD has heard of each Region.
 fn first_step(report: &Report<'_>, stopped: &[StoreId]) -> String {
     let lang = report.lang;
     let has_record = |store: &StoreId| report.input.stores.contains_key(store);
     let stopped: Vec<StoreId> = stopped.iter().copied().filter(has_record).collect();
-    let title = match stopped.is_empty() {
-        true => text!(lang, "live-state"),
-        false => text!(lang, "live-failure", stores = ids(&stopped)),
+    let title = if stopped.is_empty() {
+        text!(lang, "live-state")
+    } else {
+        text!(lang, "live-failure", stores = ids(&stopped))
     };
+
     let mut lines = state::commands(report);
-    lines.extend((!stopped.is_empty()).then(|| format!("stop store {}", ids(&stopped))));
+    if !stopped.is_empty() {
+        lines.push(format!("stop store {}", ids(&stopped)));
+    }
     lines.push("wait 1m".to_owned());
     let lines: String = lines.into_iter().map(indented).collect();
     step("step", &title, &explained(report), lang) + lines.as_str()
 }
 
-/// The text of the first step.
+/// The text of the first step: the damage that the reader sees, and how the run differs from the
+/// real cluster.
 fn explained(report: &Report<'_>) -> String {
     let Report { input, plan, lang, .. } = report;
-    let is_gone =
-        |region: &&Region| region.peers.iter().all(|it| !plan.recovery.is_alive(it.store));
-    let gone = input.with_ranges().iter().filter(is_gone).count();
-    let lost = plan.regions.lost();
-    let changes =
+    let regions = input.with_ranges();
+    let has_no_live_peer =
+        |region: &&Region| region.peers.iter().all(|peer| !plan.recovery.is_alive(peer.store));
+    let without_replica = regions.iter().filter(has_no_live_peer).count();
+    let without_majority = plan.regions.lost();
+    let is_in_joint_state =
         |peer: &Peer| matches!(peer.role, PeerRole::IncomingVoter | PeerRole::DemotingVoter);
-    let has_changes = input.with_ranges().iter().any(|region| region.peers.iter().any(changes));
-    let sentences = [
-        (0 < lost + plan.regions.degraded).then(|| text!(*lang, "live-red")),
-        (0 < lost).then(|| text!(*lang, "live-no-leader", count = lost)),
-        (0 < gone).then(|| text!(*lang, "live-no-replica", count = gone)),
-        has_changes.then(|| text!(*lang, "live-changes")),
-        Some(text!(*lang, "live-masked")),
-    ];
-    sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")
+
+    let mut sentences = Vec::new();
+    if without_majority + plan.regions.degraded > 0 {
+        sentences.push(text!(*lang, "live-red"));
+    }
+    if without_majority > 0 {
+        sentences.push(text!(*lang, "live-no-leader", count = without_majority));
+    }
+    if without_replica > 0 {
+        sentences.push(text!(*lang, "live-no-replica", count = without_replica));
+    }
+    if regions.iter().any(|region| region.peers.iter().any(is_in_joint_state)) {
+        sentences.push(text!(*lang, "live-changes"));
+    }
+    sentences.push(text!(*lang, "live-masked"));
+    sentences.join(" ")
 }
 
-/// The head of a step.
+/// The lines that open a step in a scenario file. `kind` is `step` or `optional step`.
 fn step(kind: &str, title: &str, text: &str, lang: Lang) -> String {
     let tag = tag(lang);
     let text = if text.is_empty() { String::new() } else { format!("text {tag} {text}\n") };

@@ -1,4 +1,5 @@
-//! The state in the files as the setup of a scenario, and as the commands that complete it.
+//! Converts the state in a real cluster's files into a scenario's [`Setup`], and into commands for
+//! the parts that a setup cannot describe.
 
 use std::collections::BTreeMap;
 
@@ -18,11 +19,11 @@ use sim::sorted::{SortedMap, SortedSet};
 use sim::store::{Engine, StoreStatus};
 use sim::{Command, Halt, PdCommand, Setting, Setup, StoreId, TableId};
 
-/// The size of each Region, which the files are not asked for.
+/// The size given to every Region. Real sizes are not read from the files.
 const REGION_MIB: u64 = 96;
 
-/// Whether a scenario can have the cluster's state. It has no keyspaces, witnesses or recovery
-/// under way, and does not guess what the files lack.
+/// Whether a scenario can reproduce the cluster's state. The files must be complete and of a known
+/// release, and the simulation has no keyspaces, no witnesses, and no recovery already under way.
 pub(super) fn is_reproducible(report: &Report<'_>) -> bool {
     let input = report.input;
     input.is_complete()
@@ -35,22 +36,24 @@ pub(super) fn is_reproducible(report: &Report<'_>) -> bool {
         && advice::begun(report).is_none()
 }
 
-/// The stores, the tables and these Regions.
+/// A setup with the cluster's stores and tables, and the given Regions.
 pub(super) fn setup(report: &Report<'_>, regions: &[&Region]) -> Setup {
     let input = report.input;
-    let default = rules(input).into_iter().find(Rule::is_default);
+    let default_rule = rules(input).into_iter().find(Rule::is_default);
     let stores = input.stores.values().filter(|store| !store.is_compute);
     Setup {
         stores: stores.map(|store| store_setup(store, OfflinePolicy::KeepOffline)).collect(),
-        regions: regions.iter().map(|it| region(report, it)).collect(),
+        regions: regions.iter().map(|real_region| region(report, real_region)).collect(),
         tables: tables(report),
-        max_replicas: default.map_or(input.config.max_replicas.unwrap_or(3), |rule| rule.count),
+        max_replicas: default_rule
+            .map_or(input.config.max_replicas.unwrap_or(3), |rule| rule.count),
         capacities_mib: full_disks(report).map(|(id, disk)| (id, disk.capacity_mib)).collect(),
         ..Setup::default()
     }
 }
 
-/// The commands for what a setup does not have: rules, settings, schedulers and full disks.
+/// The console lines that recreate what a setup cannot describe: placement rules, settings,
+/// schedulers and full disks.
 pub(super) fn commands(report: &Report<'_>) -> Vec<String> {
     let input = report.input;
     let config = &input.config;
@@ -61,12 +64,14 @@ pub(super) fn commands(report: &Report<'_>) -> Vec<String> {
         config.low_space_ratio.map(Setting::LowSpaceRatio),
         config.max_store_down_ms.map(Setting::MaxStoreDownTime),
     ];
-    let halt =
-        (config.is_halted == Some(true)).then_some(PdCommand::SetHaltScheduling(Halt::Halted));
-    let of_pd =
-        bundles(input).into_iter().chain(settings.into_iter().flatten().map(PdCommand::Set));
-    let typed = |command| Request::Command(Command::from(command)).to_string();
-    let mut lines: Vec<String> = of_pd.chain(halt).map(typed).collect();
+    let mut pd_commands: Vec<PdCommand> = bundles(input).into_iter().collect();
+    pd_commands.extend(settings.into_iter().flatten().map(PdCommand::Set));
+    if config.is_halted == Some(true) {
+        pd_commands.push(PdCommand::SetHaltScheduling(Halt::Halted));
+    }
+
+    let to_line = |command| Request::Command(Command::from(command)).to_string();
+    let mut lines: Vec<String> = pd_commands.into_iter().map(to_line).collect();
     let evicted = input.evicted.iter().flatten();
     lines.extend(evicted.map(|id| format!("pd-ctl scheduler add evict-leader-scheduler {id}")));
     lines.extend(full_disks(report).map(|(id, disk)| {
@@ -85,14 +90,15 @@ pub(super) fn table_name(id: TableId) -> String {
     format!("db.table_{id}")
 }
 
-/// The rules, except those of TiFlash, which the simulated TiDB writes.
+/// The cluster's placement rules, except those for TiFlash, which the simulated TiDB creates.
 fn rules(input: &Snapshot) -> Vec<Rule> {
     let facts = diagnosis::facts::of(input);
     let rules = facts.rules.all().iter().filter(|rule| rule.group.id != "tiflash");
     rules.map(|rule| Rule::clone(rule)).collect()
 }
 
-/// The command that sets those rules, unless `max-replicas` says all.
+/// The command that installs the cluster's placement rules. `None` if there is only the plain
+/// default rule, which the setup's `max_replicas` already describes.
 fn bundles(input: &Snapshot) -> Option<PdCommand> {
     let rules = rules(input);
     if matches!(&rules[..], [only] if *only == Rule::default_of(only.count)) {
@@ -107,7 +113,7 @@ fn bundles(input: &Snapshot) -> Option<PdCommand> {
     Some(PdCommand::Rules(RuleChange::SetBundles { bundles, partial: true }))
 }
 
-/// The disks that a finding is about.
+/// The disks that the report finds full or low on space.
 fn full_disks(report: &Report<'_>) -> impl Iterator<Item = (StoreId, sim::disk::DiskSpace)> {
     let findings = report.findings.iter();
     let full = findings.filter(|finding| matches!(finding.code, Code::DiskFull | Code::LowSpace));
@@ -115,21 +121,24 @@ fn full_disks(report: &Report<'_>) -> impl Iterator<Item = (StoreId, sim::disk::
     stores.filter_map(move |id| Some((*id, report.input.stores.get(id)?.space?)))
 }
 
-/// A Region with its destroyed peers. Scenario files know no joint state, so a change of members is
-/// taken as finished.
+/// The setup of a Region, including the peers that their stores have destroyed. Scenario files
+/// cannot describe a joint state, so a membership change is treated as finished.
 fn region(report: &Report<'_>, region: &Region) -> RegionSetup {
     let input = report.input;
     let is_destroyed = |peer: &&Peer| report.is_dead_on_living_store(region.id, **peer);
     let destroyed = region.peers.iter().filter(is_destroyed);
     let tombstones: SortedMap<_, _> = destroyed.map(|peer| (peer.store, peer.id)).collect();
+
+    // Prefer the real leader, and fall back to the first voter that can lead.
     let can_lead = |peer: &&Peer| {
         let store = input.stores.get(&peer.store);
         peer.role == PeerRole::Voter
             && !tombstones.contains_key(&peer.store)
             && store.is_some_and(|store| store.status != Some(StoreStatus::Tombstone))
     };
-    let known = input.leaders.get(&region.id).and_then(|leader| region.peer(*leader));
-    let leader = known.iter().chain(&region.peers).find(can_lead).map(|peer| peer.store);
+    let real_leader = input.leaders.get(&region.id).and_then(|leader| region.peer(*leader));
+    let leader = real_leader.iter().chain(&region.peers).find(can_lead).map(|peer| peer.store);
+
     let mut region = region.clone();
     for peer in &mut region.peers {
         peer.role = match peer.role {
@@ -137,28 +146,36 @@ fn region(report: &Report<'_>, region: &Region) -> RegionSetup {
             PeerRole::Learner | PeerRole::DemotingVoter => PeerRole::Learner,
         };
     }
-    let (missing, ahead) = (SortedSet::new(), SortedMap::new());
-    RegionSetup { region, leader, missing, tombstones, ahead, size_mib: REGION_MIB }
+    RegionSetup {
+        region,
+        leader,
+        missing: SortedSet::new(),
+        tombstones,
+        ahead: SortedMap::new(),
+        size_mib: REGION_MIB,
+    }
 }
 
+/// The tables of the recovery plan, with the count and availability of their TiFlash replicas.
 fn tables(report: &Report<'_>) -> Vec<TableSetup> {
     let input = report.input;
-    // Where nobody gave the numbers of TiFlash replicas, a table wants as many as its Regions have:
-    // PD would remove them at once from one that wants none.
+    // If the files do not give the TiFlash replica counts, infer them from the Regions' TiFlash
+    // peers. With a count of 0, the simulated PD would remove those peers at once.
     let mut replicas = input.tiflash_replicas.clone();
     if replicas.is_empty() && !input.has_tiflash_replicas {
         let ids = TableIds::of(input);
         let is_tiflash = |peer: &&Peer| {
-            input.stores.get(&peer.store).is_some_and(|it| it.meta.engine == Engine::TiFlash)
+            input.stores.get(&peer.store).is_some_and(|store| store.meta.engine == Engine::TiFlash)
         };
         for region in input.with_ranges() {
             let count = region.peers.iter().filter(is_tiflash).count() as u64;
             for table in ids.of_region(region) {
-                let most = replicas.entry(*table).or_default();
-                *most = count.max(*most);
+                let max_count = replicas.entry(*table).or_default();
+                *max_count = count.max(*max_count);
             }
         }
     }
+
     let tables = report.plan.tables.iter().map(|table| {
         let tiflash_replicas = replicas.get(&table.id).copied().unwrap_or(0);
         let progress = input.tiflash_progress.get(&table.id);
@@ -166,7 +183,8 @@ fn tables(report: &Report<'_>) -> Vec<TableSetup> {
             id: table.id,
             name: table_name(table.id),
             tiflash_replicas,
-            available: 0 < tiflash_replicas && progress.is_none_or(|it| it.is_available),
+            available: 0 < tiflash_replicas
+                && progress.is_none_or(|progress| progress.is_available),
         }
     });
     tables.collect()

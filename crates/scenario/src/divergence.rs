@@ -1,47 +1,47 @@
-//! Where two worlds part: the first difference in what they have done.
+//! Finds the *divergence* of two simulated clusters: the first difference in their events.
 //!
-//! Only facts count that a person could have noticed: a membership, a store's state in PD, a
-//! recovery stage or plan, the outcome of a resolve, an operator, a table's replicas. Log texts,
-//! step numbers and connections do not; nor does it count how often a store gets the same answer
-//! about another, since each of several connections asks for itself. Whether it asks again at all
-//! does count.
+//! Only events that an operator could notice are *relevant*: membership, a store's state in PD, a
+//! recovery stage or plan, the result of an address lookup, an operator, a table's replicas. Log
+//! texts, step numbers and connections are ignored. So is the number of times that a store gets
+//! the same lookup result, since each of several connections asks separately; but whether the
+//! store retries at all is relevant.
 //!
-//! Until a knob acts, both worlds do the very same things in the same order; so the first place at
-//! which their facts differ is exact.
+//! Until a release behavior makes a difference, both clusters produce the same events in the same
+//! order, so the first mismatch is exact.
 
 use sim::sorted::SortedSet;
 
 use sim::event::{EventKind, ResolveVerdict};
 use sim::{Event, EventId, Millis, StoreId};
 
-/// The first difference between two worlds.
+/// The first difference between two clusters.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Divergence {
     pub at: Millis,
     pub topic: Topic,
-    /// The first world's event, if it did something then.
+    /// The first cluster's event, if it had a relevant one at that moment.
     pub left: Option<EventId>,
-    /// The second world's event, if it did something then.
+    /// The second cluster's event, if it had a relevant one at that moment.
     pub right: Option<EventId>,
 }
 
-/// What two worlds can differ in.
+/// The area in which two clusters differ.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Topic {
-    /// A region's members, or the peers on a store.
+    /// A Region's members, or the peers on a store.
     Membership,
     StoreState,
     /// A stage of unsafe recovery, a plan, or how it is carried out.
     Recovery,
     /// A store asked PD for an address.
     Resolve,
-    /// What PD schedules.
+    /// An operator that PD schedules.
     Operator,
     TableReplica,
 }
 
 impl Topic {
-    /// Its name in machine-readable output.
+    /// The topic's name in machine-readable output.
     pub fn name(self) -> &'static str {
         match self {
             Topic::Membership => "membership",
@@ -54,37 +54,41 @@ impl Topic {
     }
 }
 
-/// The first difference between the events of two worlds, both up to the same moment.
+/// The first difference between the events of two clusters that have run to the same moment.
 pub fn first_divergence(left: &[Event], right: &[Event]) -> Option<Divergence> {
-    let mut comparison = Comparison::default();
-    comparison.look(left, right);
-    comparison.found
+    let mut finder = Comparison::default();
+    finder.look(left, right);
+    finder.found
 }
 
-/// The search for the first difference, continued as the worlds go on.
+/// An incremental search for the first difference, which continues as the clusters advance.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Comparison {
-    /// How many events of each world are known to agree.
-    agreed: (usize, usize),
-    /// What stores of both worlds have been answered.
-    answers: SortedSet<Answer>,
+    /// The number of the first cluster's events that are known to match.
+    left_matched: usize,
+    /// The number of the second cluster's events that are known to match.
+    right_matched: usize,
+    /// The lookup results that have occurred in both clusters. Repetitions are skipped.
+    answers: SortedSet<LookupResult>,
     found: Option<Divergence>,
 }
 
 impl Comparison {
-    /// Goes on with all events of both worlds, which have to be complete up to the same moment.
-    /// Once a difference is found it stays.
+    /// Continues the search. `left` and `right` are all events of the two clusters, which must have
+    /// run to the same moment. Does nothing once a difference has been found.
     pub fn look(&mut self, left: &[Event], right: &[Event]) {
         while self.found.is_none() {
-            let a = next_fact(left, self.agreed.0, &self.answers);
-            let b = next_fact(right, self.agreed.1, &self.answers);
-            match (a, b) {
+            let next_left = next_fact(left, self.left_matched, &self.answers);
+            let next_right = next_fact(right, self.right_matched, &self.answers);
+            match (next_left, next_right) {
                 (None, None) => {
-                    self.agreed = (left.len(), right.len());
+                    self.left_matched = left.len();
+                    self.right_matched = right.len();
                     return;
                 }
                 (Some(a), Some(b)) if a.event.at == b.event.at && a.same_as(&b) => {
-                    self.agreed = (a.index + 1, b.index + 1);
+                    self.left_matched = a.index + 1;
+                    self.right_matched = b.index + 1;
                     self.answers.extend(answer(&a.event.kind));
                 }
                 (a, b) => self.found = difference(a, b),
@@ -98,7 +102,7 @@ impl Comparison {
     }
 }
 
-/// An event that counts.
+/// An event that is compared, with its index among the cluster's events.
 struct Fact<'a> {
     index: usize,
     event: &'a Event,
@@ -115,34 +119,46 @@ impl Fact<'_> {
     }
 }
 
+/// The first relevant event at or after the index `start` that does not repeat a lookup result.
 fn next_fact<'a>(
     events: &'a [Event],
-    from: usize,
-    answers: &SortedSet<Answer>,
+    start: usize,
+    seen_lookups: &SortedSet<LookupResult>,
 ) -> Option<Fact<'a>> {
-    let mut rest = events.iter().enumerate().skip(from);
-    rest.find_map(|(index, event)| {
-        let topic = topic(&event.kind)?;
-        let is_known = answer(&event.kind).is_some_and(|answer| answers.contains(&answer));
-        (!is_known).then_some(Fact { index, event, topic })
-    })
-}
-
-/// Who was answered about whom, and unless with an address, what it made of it and whether it had
-/// asked before. So a store that asks again differs from one that gives up silently.
-type Answer = (StoreId, StoreId, Option<(ResolveVerdict, bool)>);
-
-fn answer(kind: &EventKind) -> Option<Answer> {
-    if let EventKind::Resolved { store, target, .. } = kind {
-        return Some((*store, *target, None));
-    }
-    if let EventKind::ResolveFailed { store, target, verdict, attempt, .. } = kind {
-        return Some((*store, *target, Some((outcome(*verdict), *attempt > 1))));
+    for (index, event) in events.iter().enumerate().skip(start) {
+        let Some(topic) = topic(&event.kind) else { continue };
+        let is_repeated = answer(&event.kind).is_some_and(|lookup| seen_lookups.contains(&lookup));
+        if !is_repeated {
+            return Some(Fact { index, event, topic });
+        }
     }
     None
 }
 
-/// The verdict without its line in the log: which level that has is no difference in what happens.
+/// The result of asking PD for a store's address.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct LookupResult {
+    store: StoreId,
+    target: StoreId,
+    /// What the store decided after a failed lookup; `None` if it got an address.
+    failure: Option<ResolveVerdict>,
+    /// Whether a retry failed. This tells a store that asks again from one that gives up silently.
+    is_failed_retry: bool,
+}
+
+/// The lookup result that the event reports, if it is about a lookup.
+fn answer(kind: &EventKind) -> Option<LookupResult> {
+    if let EventKind::Resolved { store, target, .. } = *kind {
+        return Some(LookupResult { store, target, failure: None, is_failed_retry: false });
+    }
+    if let EventKind::ResolveFailed { store, target, verdict, attempt, .. } = *kind {
+        let failure = Some(outcome(verdict));
+        return Some(LookupResult { store, target, failure, is_failed_retry: attempt > 1 });
+    }
+    None
+}
+
+/// Merges the verdicts that differ only in their log level, which does not affect the cluster.
 fn outcome(verdict: ResolveVerdict) -> ResolveVerdict {
     match verdict {
         ResolveVerdict::RetryLoud | ResolveVerdict::RetryWarned | ResolveVerdict::RetryQuiet => {
@@ -152,16 +168,22 @@ fn outcome(verdict: ResolveVerdict) -> ResolveVerdict {
     }
 }
 
-/// Of two facts that differ, the earlier; both where they are of the same moment.
-fn difference(a: Option<Fact<'_>>, b: Option<Fact<'_>>) -> Option<Divergence> {
-    let at = a.iter().chain(&b).map(|fact| fact.event.at).min()?;
-    let a = a.filter(|fact| fact.event.at == at);
-    let b = b.filter(|fact| fact.event.at == at);
-    let topic = a.as_ref().or(b.as_ref())?.topic;
-    Some(Divergence { at, topic, left: a.map(|fact| fact.id()), right: b.map(|fact| fact.id()) })
+/// The divergence for the clusters' next relevant events, which do not match. It names the earlier
+/// event, or both if they are simultaneous.
+fn difference(left: Option<Fact<'_>>, right: Option<Fact<'_>>) -> Option<Divergence> {
+    let at = left.iter().chain(&right).map(|relevant| relevant.event.at).min()?;
+    let left = left.filter(|relevant| relevant.event.at == at);
+    let right = right.filter(|relevant| relevant.event.at == at);
+    let topic = left.as_ref().or(right.as_ref())?.topic;
+    Some(Divergence {
+        at,
+        topic,
+        left: left.as_ref().map(Fact::id),
+        right: right.as_ref().map(Fact::id),
+    })
 }
 
-/// The event without what does not count.
+/// A copy of the event with the fields cleared that the comparison ignores.
 fn bare(kind: &EventKind) -> EventKind {
     let mut kind = kind.clone();
     if let EventKind::RecoveryStage { step, .. }
@@ -170,17 +192,19 @@ fn bare(kind: &EventKind) -> EventKind {
     {
         *step = 0;
     }
-    // The words differ by release.
+    // PD's wording differs by release.
     if let EventKind::RecoveryStage { output, .. } = &mut kind {
         *output = None;
     }
     if let EventKind::ResolveFailed { conn, attempt, verdict, .. } = &mut kind {
-        (*conn, *attempt, *verdict) = (0, 0, outcome(*verdict));
+        *conn = 0;
+        *attempt = 0;
+        *verdict = outcome(*verdict);
     }
     kind
 }
 
-/// What the event is about, if it counts.
+/// The event's topic; `None` if the event is not relevant.
 fn topic(kind: &EventKind) -> Option<Topic> {
     match kind {
         EventKind::MembershipChanged { .. }

@@ -1,12 +1,13 @@
-//! Scenario files, the library of incidents, and the runner that takes several worlds through one
-//! script in lock-step.
+//! Scenario files, the built-in library of scenarios, and the runner that takes several simulated
+//! clusters through one script in lock-step.
 //!
-//! What a line says is the crate `commands`' to know. A [`Scenario`] is a cluster and steps of such
-//! lines; a [`Run`] applies them to every world at the same simulated instant, and a [`Record`]
-//! of its inputs is all that is needed to play it again. [`divergence`] finds where two
-//! worlds part.
+//! A [`Scenario`] is an initial cluster and steps of commands, which the crate `commands` parses.
+//! A [`Run`] applies each command to every cluster at the same simulated instant, and a
+//! [`RunRecord`] of its inputs is enough to replay it. A [`SavedRun`] stores that record as a file
+//! or a link. [`divergence`] finds the first difference between two clusters. Start reading at
+//! [`Scenario`], then [`Run`].
 //!
-//! This crate knows nothing of screens, clocks or files: a scenario arrives as text.
+//! This crate uses no screen, clock or file system: a scenario arrives as text.
 
 mod file;
 pub mod library;
@@ -43,6 +44,6 @@ pub use link::{
     RecordedOutcome, Saved, moment,
 };
 pub use release_note::{is_unknown_release, release_named, release_note};
-pub use run::record::{Input, Record, Replay, RunInput};
+pub use run::record::{ClusterConfig, Input, Record, Replay, RunInput};
 pub use run::{Attempt, Issued, Observer, Origin, Outcome, Run, RunLimit, Target, Waiting, World};
 pub use run::{Blame, Foul, Harm, Settling, holds, is_change, measured};

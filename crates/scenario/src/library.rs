@@ -1,7 +1,7 @@
-//! The scenarios that come with the program: incidents, clusters in which nothing has happened,
-//! lessons and drills. Their files are in `incidents/`, `clusters/` and `course/`.
+//! The built-in scenarios: incidents, healthy starter clusters, the front page's tour, lessons and
+//! drills. Their files are in `incidents/`, `clusters/`, `tour/` and `course/`.
 //!
-//! WebAssembly has only the tour and the clusters built in, which the front page begins with. It
+//! The wasm build includes only the tour and the clusters, which the front page needs at once. It
 //! gets the other files through [`provide`].
 
 use std::cell::RefCell;
@@ -19,8 +19,8 @@ pub const PLAYGROUND: &str = "playground";
 /// A scenario's file: its name without `.scn`, and its text.
 pub type File = (&'static str, &'static str);
 
-/// The incidents, lessons, drills and earlier revisions. A wasm module that does not name this is
-/// linked without them.
+/// The incidents, lessons, drills and earlier revisions. A wasm module that does not refer to this
+/// constant is linked without them.
 pub const FILES: &[File] = include!(concat!(env!("OUT_DIR"), "/files.rs"));
 
 static PROVIDED: OnceLock<Vec<File>> = OnceLock::new();
@@ -33,10 +33,10 @@ pub fn provide(files: Vec<File>) {
 /// The text of one of [`FILES`].
 pub(crate) fn file(name: &str) -> Option<&'static str> {
     let files = if cfg!(target_arch = "wasm32") { PROVIDED.get()? } else { FILES };
-    files.iter().find(|(known, _)| *known == name).map(|(_, text)| *text)
+    files.iter().find(|(file_name, _)| *file_name == name).map(|(_, text)| *text)
 }
 
-/// The scenarios of these ids, each in the file of its name in a folder.
+/// Embeds the file `FOLDER/ID.scn` of each ID.
 macro_rules! scenarios {
     ($folder:literal, $($id:literal),* $(,)?) => {
         &[$(($id, include_str!(concat!("../", $folder, "/", $id, ".scn")))),*]
@@ -62,11 +62,11 @@ const INCIDENTS: &[&str] = &[
     "pd-6107",
 ];
 
-/// Clusters to begin with: nothing is done in them but what somebody does.
+/// Starter clusters, in which nothing happens until the user acts.
 const CLUSTERS: &[File] = scenarios!["clusters", "own-cluster", "playground"];
 
-/// The front page's tour, in order. A file with a `cause` begins an act, and one without continues
-/// the act before it.
+/// The front page's tour, in order. A file with a `cause` begins an *act* (a chapter of the tour),
+/// and a file without one continues the previous act.
 const TOUR: &[File] =
     scenarios!["tour", "tour-replica", "tour-lookups", "tour-lookups-cure", "tour-check"];
 
@@ -80,7 +80,7 @@ pub const DRILLS: &[&str] = include!(concat!(env!("OUT_DIR"), "/drills.rs"));
 pub const LESSON_ORDER: &str = include_str!("../course/lessons.txt");
 
 impl Scenario {
-    /// Whether it is a part of the front page's tour.
+    /// Whether the scenario is a part of the front page's tour.
     pub fn is_tour(&self) -> bool {
         tour().any(|id| id == self.id)
     }
@@ -92,16 +92,21 @@ impl Scenario {
         if !is_playground && !self.is_tour() {
             return None;
         }
-        let step = self.steps.first()?;
-        step.lines.iter().try_fold(Millis::ZERO, |end, line| match line.request {
-            Request::Wait(Wait::For(ms)) => Some(end.after(ms)),
-            Request::Wait(Wait::Until { .. }) => None,
-            Request::Command(_) | Request::Query(_) => Some(end),
-        })
+
+        // Only waits take time. The length of a `wait until` is not known in advance.
+        let mut end = Millis::ZERO;
+        for line in &self.steps.first()?.lines {
+            match line.request {
+                Request::Wait(Wait::For(ms)) => end = end.after(ms),
+                Request::Wait(Wait::Until { .. }) => return None,
+                Request::Command(_) | Request::Query(_) => {}
+            }
+        }
+        Some(end)
     }
 }
 
-/// The ids of all incidents, in the order in which they are listed.
+/// The IDs of all incidents, in the order in which they are listed.
 pub fn ids() -> impl Iterator<Item = &'static str> {
     INCIDENTS.iter().copied()
 }
@@ -111,52 +116,56 @@ pub fn tour() -> impl DoubleEndedIterator<Item = &'static str> + Clone {
     TOUR.iter().map(|(id, _)| *id)
 }
 
+/// Parses the current revision of the library scenario with this ID.
 pub fn load(id: &str) -> Option<Scenario> {
     Some(Scenario::parse(id, text(id)?).expect("the tests parse every file of the library"))
 }
 
+/// Like [`load`], for one of the scenario's variants.
 pub fn load_variant(id: &str, variant: u32) -> Option<Scenario> {
     Scenario::parse(id, &with_variant(text(id)?, variant)).ok()
 }
 
-/// Whether a scenario is the one of its id in the library: then the id says it all.
+/// Whether `scenario` equals the library's scenario of its ID, so that the ID can stand for it.
 pub fn has(scenario: &Scenario) -> bool {
     thread_local! {
-        // The page asks whenever it saves its run, and parsing a scenario takes most of a frame.
-        static LAST: RefCell<Option<Scenario>> = const { RefCell::new(None) };
+        // The page calls this whenever it saves its run, and parsing takes most of a frame.
+        static LAST_LOADED: RefCell<Option<Scenario>> = const { RefCell::new(None) };
     }
-    LAST.with_borrow_mut(|last| {
-        if last.as_ref() != Some(scenario) {
-            *last = load_variant(&scenario.id, scenario.variant);
+    LAST_LOADED.with_borrow_mut(|cached| {
+        if cached.as_ref() != Some(scenario) {
+            *cached = load_variant(&scenario.id, scenario.variant);
         }
-        last.as_ref() == Some(scenario)
+        cached.as_ref() == Some(scenario)
     })
 }
 
-/// The id and title of every incident, in the order in which they are listed.
+/// The ID and title of every incident, in the order in which they are listed.
 pub fn titles() -> impl Iterator<Item = (&'static str, Text)> {
     ids().filter_map(title)
 }
 
-/// The same of the clusters to begin with.
+/// The ID and title of every starter cluster.
 pub fn clusters() -> impl Iterator<Item = (&'static str, Text)> {
     CLUSTERS.iter().filter_map(|(id, _)| title(id))
 }
 
 fn title(id: &'static str) -> Option<(&'static str, Text)> {
-    // A scenario's title precedes those of its steps. Parsing every file would delay the page.
-    let text = text(id)?;
-    let title = |start| text.lines().find_map(|line| line.strip_prefix(start));
-    let title = |start| title(start).unwrap_or_default().to_owned();
-    Some((id, Text { en: title("title en "), zh: title("title zh ") }))
+    // Parsing every file would delay the page, so search the text. The first title is the
+    // scenario's, and the later ones belong to steps.
+    let source = text(id)?;
+    let first_after = |prefix| {
+        source.lines().find_map(|line| line.strip_prefix(prefix)).unwrap_or_default().to_owned()
+    };
+    Some((id, Text { en: first_after("title en "), zh: first_after("title zh ") }))
 }
 
-/// The text of the scenario's file, as it can be saved and changed.
+/// The text of the library scenario's file.
 pub fn text(id: &str) -> Option<&'static str> {
     if [INCIDENTS, LESSONS, DRILLS].iter().any(|ids| ids.contains(&id)) {
         return file(id);
     }
-    CLUSTERS.iter().chain(TOUR).find(|(known, _)| *known == id).map(|(_, text)| *text)
+    CLUSTERS.iter().chain(TOUR).find(|(file_name, _)| *file_name == id).map(|(_, text)| *text)
 }
 
 #[cfg(test)]

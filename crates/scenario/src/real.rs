@@ -1,4 +1,5 @@
-//! The commands of a scenario that also work in a real cluster, as opposed to its faults and waits.
+//! Extracts a scenario's *real* commands: those that also work in a real cluster, unlike the
+//! simulator's faults and waits.
 
 use sim::command::{Nodes, TiupAction, TiupCommand};
 use sim::{Command, StoreId};
@@ -6,13 +7,17 @@ use sim::{Command, StoreId};
 use crate::{Request, Scenario, Step, is_real, parse};
 
 impl Scenario {
-    /// The request as an operator gives it: a store's switch becomes a TiUP command.
+    /// The request as an operator would type it: `stop store` and `start store` become TiUP
+    /// commands, and everything else stays the same.
     pub fn as_operator(&self, request: &Request) -> Request {
         let tiup = |action, stores: &[StoreId]| {
             let metas = self.setup.stores.iter().map(|store| &store.meta);
-            let named = metas.filter(|meta| stores.contains(&meta.id));
-            let ids = named.map(|meta| sim::tiup::node_id(meta.engine, &meta.address));
-            Request::Command(Command::Tiup(TiupCommand { action, nodes: Nodes::At(ids.collect()) }))
+            let selected = metas.filter(|meta| stores.contains(&meta.id));
+            let node_ids = selected.map(|meta| sim::tiup::node_id(meta.engine, &meta.address));
+            Request::Command(Command::Tiup(TiupCommand {
+                action,
+                nodes: Nodes::At(node_ids.collect()),
+            }))
         };
         match request {
             Request::Command(Command::StopStores(stores)) => tiup(TiupAction::Stop, stores),
@@ -21,24 +26,24 @@ impl Scenario {
         }
     }
 
-    /// The real commands that a lesson's steps teach, in their order: those that the learner gives,
-    /// and those that its texts quote. The other lines break the cluster, and would give the task
-    /// away. A drill has none.
+    /// The real commands that a lesson's steps teach, in order: those that the learner issues, and
+    /// those that the texts quote. The steps' other commands break the cluster, and would give the
+    /// task away. A drill has none.
     pub fn real_commands(&self) -> Vec<Request> {
         let steps = self.steps[..self.exercise_step()].iter().filter(|step| !step.optional);
         self.real_ones(steps.flat_map(taught).collect())
     }
 
-    /// The same, followed by the real commands of the first solution.
+    /// [`Scenario::real_commands`], followed by the real commands of the first solution.
     pub fn real_commands_with_solution(&self) -> Vec<Request> {
-        let mut all = self.real_commands();
+        let mut requests = self.real_commands();
         if let Some(solution) = self.solution() {
-            all.extend(self.steps[solution].lines.iter().map(|line| line.request.clone()));
+            requests.extend(self.steps[solution].lines.iter().map(|line| line.request.clone()));
         }
-        self.real_ones(all)
+        self.real_ones(requests)
     }
 
-    /// The real ones among these requests, each once.
+    /// Converts `requests` to real commands, and drops duplicates and those that have no real form.
     fn real_ones(&self, requests: Vec<Request>) -> Vec<Request> {
         let mut real = Vec::new();
         for request in requests.iter().map(|request| self.as_operator(request)) {
@@ -52,9 +57,13 @@ impl Scenario {
 
 /// The learner's action in a step, and the complete commands between backticks in its texts.
 fn taught(step: &Step) -> Vec<Request> {
-    let quoted = [&step.text, &step.result].map(|text| text.en.split('`').skip(1).step_by(2));
-    let quoted = quoted.into_iter().flatten().filter(|code| is_real(code));
-    step.action().cloned().into_iter().chain(quoted.filter_map(|code| parse(code).ok())).collect()
+    let mut requests: Vec<Request> = step.action().cloned().into_iter().collect();
+    for text in [&step.text, &step.result] {
+        let code_spans = text.en.split('`').skip(1).step_by(2);
+        requests
+            .extend(code_spans.filter(|code| is_real(code)).filter_map(|code| parse(code).ok()));
+    }
+    requests
 }
 
 #[cfg(test)]

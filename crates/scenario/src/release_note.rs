@@ -1,4 +1,5 @@
-//! What is said of a release that the table of behaviors does not name itself.
+//! Handles release names that are not in the simulator's table of behaviors: which release is
+//! simulated in their place, and the notice that tells the user.
 
 use sim::Release;
 use sim::release::Likeness;
@@ -9,20 +10,22 @@ use crate::migration::retired_release;
 
 /// The release that is simulated for a name in an address or a flag. Show its [`release_note`].
 pub fn release_named(name: &str) -> Option<Release> {
-    Release::from_name(name).or_else(|| Some(retired_release(name)?.0))
+    Release::from_name(name).or_else(|| retired_release(name).map(|(replacement, _)| replacement))
 }
 
-/// `8.5.3 behaves like 8.5.2`, or that the release is newer than what is known here. Nothing for
-/// one that is in the table, or that cannot be simulated.
+/// The notice that another release is simulated for `name`, such as `8.5.3 behaves like 8.5.2`.
+/// `None` if the release is in the table, or cannot be simulated at all.
 pub fn release_note(name: &str) -> Option<Text> {
     if let Some((_, notice)) = retired_release(name) {
         return Some(notice);
     }
+
     let (release, likeness) = Release::closest(name)?;
     let given = name.strip_prefix('v').unwrap_or(name);
     if given == release.name() {
         return None;
     }
+
     Some(Text::of(|lang| match likeness {
         Likeness::Same => text!(lang, "release-same", given, known = release.name()),
         Likeness::Newer => text!(lang, "release-newer", given, known = release.name()),
@@ -33,9 +36,9 @@ pub fn release_note(name: &str) -> Option<Text> {
 /// The last minor version of each major version that was released.
 const LAST_MINORS: [(&str, u32); 4] = [("5", 4), ("6", 6), ("7", 6), ("8", 5)];
 
-/// Whether another release is simulated for this name although nothing is known of it: it is newer
-/// than the table, a special build, or of a line that does not exist. A release between the LTS
-/// lines has a documented stand-in.
+/// Whether the release that is simulated for `name` is only a guess, because the name is newer than
+/// the table, a special build, or of a series that does not exist. A release between the LTS series
+/// is not unknown: it has a documented stand-in.
 pub fn is_unknown_release(name: &str) -> bool {
     match Release::closest(name) {
         None | Some((_, Likeness::Same)) => false,
@@ -43,10 +46,10 @@ pub fn is_unknown_release(name: &str) -> bool {
         Some((_, Likeness::NotRecorded)) => {
             let numbers = Vec::from_iter(name.trim_start_matches('v').split('.'));
             let [major, minor, patch] = numbers[..] else { return true };
-            let exists = |(known, last): &(&str, u32)| {
-                *known == major && minor.parse().is_ok_and(|minor: u32| minor <= *last)
+            let has_series = |(known_major, last_minor): &(&str, u32)| {
+                *known_major == major && minor.parse().is_ok_and(|minor: u32| minor <= *last_minor)
             };
-            let is_released = LAST_MINORS.iter().any(exists) && patch.parse::<u32>().is_ok();
+            let is_released = LAST_MINORS.iter().any(has_series) && patch.parse::<u32>().is_ok();
             !is_released && retired_release(name).is_none()
         }
     }

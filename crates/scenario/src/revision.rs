@@ -24,13 +24,13 @@ fn earlier(id: &str) -> impl Iterator<Item = (u64, &'static str)> {
     })
 }
 
-/// The name of the file of a revision that is not the current one. A number without a file of its
-/// own, such as 1 of `own-cluster`, equals the next.
+/// The name of the file that holds an earlier revision; `None` for the current one. A revision
+/// without a file of its own, such as 1 of `own-cluster`, equals the next one.
 fn earlier_file(id: &str, revision: u64) -> Option<&'static str> {
-    earlier(id).filter(|(number, _)| revision <= *number).min().map(|(_, file)| file)
+    earlier(id).filter(|(number, _)| *number >= revision).min().map(|(_, file)| file)
 }
 
-/// The number of the revision that the library lists.
+/// The number of the scenario's current revision: one more than its latest earlier one.
 pub fn current(id: &str) -> u64 {
     earlier(id).map(|(number, _)| number + 1).max().unwrap_or(UNMARKED)
 }
@@ -40,44 +40,50 @@ pub fn load(id: &str, revision: u64) -> Option<Scenario> {
     load_variant(id, revision, 0)
 }
 
+/// Like [`load`], for one of the scenario's variants.
 pub fn load_variant(id: &str, revision: u64, variant: u32) -> Option<Scenario> {
     if !(1..=current(id)).contains(&revision) {
         return None;
     }
     let Some(file) = earlier_file(id, revision) else { return library::load_variant(id, variant) };
     let scenario = Scenario::parse(id, &with_variant(library::file(file)?, variant)).ok()?;
-    // Scenarios compare by line numbers too, so give it those that it has in a saved run.
+    // Scenario equality includes line numbers. Print and parse it again, so that it equals the
+    // copy in a saved run.
     Scenario::parse(id, &scenario.to_string()).ok()
 }
 
-/// The revision that a scenario is. `None` for a scenario of the user's own.
+/// The number of the library revision that equals `scenario`. `None` for a user's own scenario.
 pub fn of(scenario: &Scenario) -> Option<u64> {
     let Scenario { id, variant, .. } = scenario;
     let mut numbers = [current(id)].into_iter().chain(earlier(id).map(|(number, _)| number));
     numbers.find(|number| load_variant(id, *number, *variant).as_ref() == Some(scenario))
 }
 
-/// The latest revision of the library that has the [`script`] of this scenario. A run file has the
-/// texts of the version that saved it.
+/// The latest library revision that has the same [`essential_script`] as `scenario`. Full equality
+/// would be too strict, because a run file has the prose of the version that saved it.
 pub fn original(scenario: &Scenario) -> Option<Scenario> {
-    let (id, own) = (&scenario.id, script(scenario.clone()));
-    let known = (1..=current(id)).rev();
-    let mut known = known.filter_map(|number| load_variant(id, number, scenario.variant));
-    known.find(|known| script(known.clone()) == own)
+    let id = &scenario.id;
+    let wanted_script = script(scenario.clone());
+    let mut newest_first =
+        (1..=current(id)).rev().filter_map(|number| load_variant(id, number, scenario.variant));
+    newest_first.find(|candidate| script(candidate.clone()) == wanted_script)
 }
 
-/// The lines of a scenario that an answer depends on: the cluster, the commands and the goals.
-/// Rules and mistakes are left out. An answer is judged by those of the original, so that closing a
-/// loophole needs no revision.
+/// The lines of a scenario that a learner's answer depends on: the cluster, the commands and the
+/// goals. Rules and mistakes are left out: an answer is judged by the library's, so that closing a
+/// loophole needs no new revision.
 pub fn script(scenario: Scenario) -> String {
     let mut scenario = scenario.without_prose();
     scenario.steps.retain(|step| step.role != Role::Mistake);
-    scenario.exercise.iter_mut().for_each(|exercise| exercise.rules = Rules::default());
+    if let Some(exercise) = &mut scenario.exercise {
+        exercise.rules = Rules::default();
+    }
     scenario.to_string().lines().collect::<Vec<_>>().join("\n")
 }
 
-/// The notice for a run that uses an earlier revision.
+/// The notice for a run that uses an earlier revision; `None` for the current one.
 pub(crate) fn notice(id: &str, revision: u64) -> Option<Text> {
+    // Only an earlier revision has such a file.
     earlier_file(id, revision)?;
     Some(Text::of(|lang| text!(lang, "link-earlier-revision", id, revision, current = current(id))))
 }

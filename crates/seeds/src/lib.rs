@@ -10,16 +10,17 @@
 use std::env;
 use std::ops::Range;
 
-/// The seeds that a test tries. Choose `few` so that it takes a few seconds at most.
+/// The seeds that a test tries: `few` in a quick run, and `all` in CI. Choose `few` so that the
+/// test takes a few seconds at most.
 pub fn range(few: u64, all: u64) -> Range<u64> {
-    let usual = if setting("ALL_SEEDS") == Some(1) { all } else { few };
+    let default_count = if setting("ALL_SEEDS") == Some(1) { all } else { few };
     let from = setting("FUZZ_FROM").unwrap_or(0);
-    from..from + setting("FUZZ_SEEDS").unwrap_or(usual)
+    from..from + setting("FUZZ_SEEDS").unwrap_or(default_count)
 }
 
 /// Whether `seeds` include `0..all`. Only then may a test assert that they reach every case.
 pub fn include_all(seeds: &Range<u64>, all: u64) -> bool {
-    seeds.start == 0 && all <= seeds.end
+    seeds.start == 0 && seeds.end >= all
 }
 
 fn setting(name: &str) -> Option<u64> {

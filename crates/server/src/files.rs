@@ -2,7 +2,7 @@
 
 use crate::http::{Request, Response};
 
-/// Media types by ending. Browsers refuse modules and WebAssembly under any other type.
+/// Media types by file extension. Browsers refuse modules and WebAssembly under any other type.
 const MEDIA_TYPES: [(&str, &str); 13] = [
     ("css", "text/css; charset=utf-8"),
     ("html", "text/html; charset=utf-8"),
@@ -22,44 +22,53 @@ const MEDIA_TYPES: [(&str, &str); 13] = [
 /// The site's page for unknown addresses.
 const NOT_FOUND: &str = "404.html";
 
-/// Answers with a file of the site. `read` takes a relative path that never leads out of the site.
+/// Responds with the requested file, a redirect to a folder, or the site's 404 page. `read` returns
+/// a file's content, and is only given relative paths that stay inside the site.
 pub fn respond(request: &Request, read: impl Fn(&str) -> Option<Vec<u8>>) -> Response {
-    let file = |status, path: &str| {
-        // The names in this folder carry a content hash.
-        let is_immutable = path.starts_with("assets/");
-        let caching = if is_immutable { "max-age=31536000, immutable" } else { "no-cache" };
-        Some(Response::new(status, media_type(path), read(path)?).with("Cache-Control", caching))
-    };
-    // Without its slash, the relative links of a folder's page would lead elsewhere.
-    let folder = |path: &str| {
-        read(&format!("{path}/index.html"))?;
-        let query = request.target.find('?').map_or("", |at| &request.target[at..]);
-        Some(Response::text(307, "this is a folder").with("Location", &format!("/{path}/{query}")))
-    };
-    file_of(&request.target)
-        .and_then(|path| file(200, &path).or_else(|| folder(&path)))
-        .or_else(|| file(404, NOT_FOUND))
-        .unwrap_or_else(|| Response::text(404, "no such file"))
+    if let Some(path) = file_of(&request.target) {
+        if let Some(content) = read(&path) {
+            return file_response(200, &path, content);
+        }
+        // Redirect a folder to its address with a slash, or its page's relative links would break.
+        if read(&format!("{path}/index.html")).is_some() {
+            let query = request.target.find('?').map_or("", |start| &request.target[start..]);
+            let location = format!("/{path}/{query}");
+            return Response::text(307, "this is a folder").with("Location", &location);
+        }
+    }
+    match read(NOT_FOUND) {
+        Some(content) => file_response(404, NOT_FOUND, content),
+        None => Response::text(404, "no such file"),
+    }
 }
 
-/// The file within the site that `url` asks for; nothing where it would lead out of the site. Our
-/// files have plain names, so a path with an escape is nobody's.
+fn file_response(status: u16, path: &str, content: Vec<u8>) -> Response {
+    // The names in this folder carry a content hash.
+    let is_immutable = path.starts_with("assets/");
+    let caching = if is_immutable { "max-age=31536000, immutable" } else { "no-cache" };
+    Response::new(status, media_type(path), content).with("Cache-Control", caching)
+}
+
+/// The relative path of the file that `url` requests; `None` if it could lead outside the site. The
+/// site's files have plain names, so percent escapes are rejected rather than decoded.
 fn file_of(url: &str) -> Option<String> {
     let path = url.split(['?', '#']).next()?.strip_prefix('/')?;
-    let plain = |character: char| character.is_ascii_alphanumeric() || "._-".contains(character);
-    let name = if path.is_empty() || path.ends_with('/') {
+    let file = if path.is_empty() || path.ends_with('/') {
         format!("{path}index.html")
     } else {
         path.to_string()
     };
-    let sound = |part: &str| part.chars().all(plain) && !part.is_empty() && !part.starts_with('.');
-    name.split('/').all(sound).then_some(name)
+    let is_plain = |character: char| character.is_ascii_alphanumeric() || "._-".contains(character);
+    // A leading dot rules out `..` as well as hidden files.
+    let is_safe =
+        |part: &str| part.chars().all(is_plain) && !part.is_empty() && !part.starts_with('.');
+    file.split('/').all(is_safe).then_some(file)
 }
 
 fn media_type(path: &str) -> &'static str {
-    let ending = path.rsplit_once('.').map(|(_, ending)| ending);
-    let known = MEDIA_TYPES.iter().find(|(known, _)| Some(*known) == ending);
-    known.map_or("application/octet-stream", |(_, media_type)| media_type)
+    let extension = path.rsplit_once('.').map(|(_, extension)| extension);
+    let entry = MEDIA_TYPES.iter().find(|(known, _)| Some(*known) == extension);
+    entry.map_or("application/octet-stream", |(_, media_type)| media_type)
 }
 
 #[cfg(test)]

@@ -1,4 +1,5 @@
-//! Connections: one request each, on a thread of its own, so that a slow reader holds up nobody.
+//! A minimal HTTP server. Each connection carries one request and has its own thread, so that a
+//! slow client does not block others.
 
 use std::collections::BTreeMap;
 use std::io::{self, Read, Write};
@@ -37,6 +38,7 @@ pub struct Response {
 }
 
 impl Response {
+    /// A response with the headers that every response has.
     pub fn new(status: u16, media_type: &str, body: Vec<u8>) -> Response {
         let length = body.len().to_string();
         Response { status, headers: BTreeMap::new(), body }
@@ -73,12 +75,15 @@ impl Response {
 /// Listens on the first of `ports` that is free. Port 0 stands for any free port.
 ///
 /// # Errors
-/// If all are in use, or `host` is no address of this machine.
+/// If all ports are in use, or `host` is not an address of this machine.
 pub fn listen(host: &str, ports: impl IntoIterator<Item = u16>) -> io::Result<TcpListener> {
-    let is_in_use = |error: &io::Error| error.kind() == io::ErrorKind::AddrInUse;
-    let mut attempts = ports.into_iter().map(|port| TcpListener::bind((host, port)));
-    let found = attempts.find(|attempt| !attempt.as_ref().is_err_and(is_in_use));
-    found.unwrap_or_else(|| Err(io::ErrorKind::AddrInUse.into()))
+    for port in ports {
+        match TcpListener::bind((host, port)) {
+            Err(error) if error.kind() == io::ErrorKind::AddrInUse => {}
+            result => return result,
+        }
+    }
+    Err(io::ErrorKind::AddrInUse.into())
 }
 
 /// A running server. Dropping it closes its port.
@@ -100,7 +105,8 @@ impl Server {
     ) -> io::Result<Server> {
         let address = listener.local_addr()?;
         let is_stopped = Arc::new(AtomicBool::new(false));
-        let (stop, handler) = (Arc::clone(&is_stopped), Arc::new(handler));
+        let stop = Arc::clone(&is_stopped);
+        let handler = Arc::new(handler);
         let acceptor = thread::spawn(move || {
             for stream in listener.incoming().take_while(|_| !stop.load(Ordering::SeqCst)) {
                 let handler = Arc::clone(&handler);
@@ -126,7 +132,7 @@ impl Server {
 impl Drop for Server {
     fn drop(&mut self) {
         self.is_stopped.store(true, Ordering::SeqCst);
-        // The acceptor sees the flag with its next connection.
+        // The acceptor thread blocks in `accept`, so connect once to let it see the flag.
         if let (Ok(_), Some(acceptor)) = (TcpStream::connect(self.address), self.acceptor.take()) {
             let _ = acceptor.join();
         }
@@ -138,7 +144,9 @@ fn serve(mut stream: TcpStream, handler: &impl Fn(&Request) -> Response) -> io::
     stream.set_read_timeout(Some(IDLE_TIMEOUT))?;
     stream.set_write_timeout(Some(IDLE_TIMEOUT))?;
     stream.set_nodelay(true)?;
-    let (mut buffer, mut length) = (vec![0; MAX_REQUEST], 0);
+
+    let mut buffer = vec![0; MAX_REQUEST];
+    let mut length = 0;
     let response = loop {
         match stream.read(&mut buffer[length..])? {
             0 => return Ok(()),
@@ -153,12 +161,14 @@ fn serve(mut stream: TcpStream, handler: &impl Fn(&Request) -> Response) -> io::
             Err(error) => break Response::text(400, &error.to_string()),
         }
     };
+
     let headers: String =
         response.headers.iter().map(|(name, value)| format!("{name}: {value}\r\n")).collect();
     stream.write_all(format!("HTTP/1.1 {} \r\n{headers}\r\n", response.status).as_bytes())?;
     stream.write_all(&response.body)
 }
 
+/// Passes a GET or HEAD request to `handler`, and rejects other methods.
 fn dispatch(parsed: &httparse::Request, handler: &impl Fn(&Request) -> Response) -> Response {
     let accepts_gzip = parsed.headers.iter().any(|header| {
         header.name.eq_ignore_ascii_case("Accept-Encoding")

@@ -1,4 +1,7 @@
 //! Serves a static site, for `regionscope serve`, `cargo xtask` and the browser tests.
+//!
+//! [`Server`] accepts connections and passes each [`Request`] to a handler. [`respond`] is the
+//! handler for a site's files.
 
 mod files;
 mod http;

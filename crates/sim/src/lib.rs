@@ -1,14 +1,13 @@
 //! A TiKV cluster as one deterministic machine: stores with their peers, PD, and TiDB's polling of
 //! TiFlash replicas, on a simulated clock in milliseconds.
 //!
-//! # The words
+//! # Terms
 //!
-//! TiKV cuts the space of keys into ranges, the *regions*. Each region is kept by several *peers*,
-//! one a *store* (a `tikv-server` process with its disk), and the peers of a region agree on one
-//! log of changes by Raft: one of them *leads*, and an entry counts once a majority of the *voters*
-//! has it on disk. Then it is *committed*, and each peer *applies* it to its data. A *learner* gets
-//! the log as well but has no vote; all peers on TiFlash, the column store for analytics, are
-//! learners.
+//! TiKV cuts the key space into ranges, the *regions*. Each region is kept by several *peers*, each
+//! on another *store* (a `tikv-server` process with its disk). The peers of a region agree on one
+//! log of changes by Raft: one of them *leads*, and an entry is *committed* once a majority of the
+//! *voters* has it on disk. Then each peer *applies* it to its data. A *learner* gets the log as
+//! well but has no vote; all peers on TiFlash, the column store for analytics, are learners.
 //!
 //! A region's *epoch* has two counters: `conf_ver` grows when its members change, `version` when
 //! its range changes by a split or merge. A request or message with an older epoch is refused.
@@ -33,8 +32,8 @@
 //! 6. With the answer that completes a majority, the leader's raft-rs reports the entry as
 //!    committed. `PeerFsm::apply` counts the row, and the client is answered: [`ClientStats`]
 //!    counts it.
-//! 7. The others learn with the leader's next message that the entry is committed, and apply it,
-//!    too.
+//! 7. The other peers learn from the leader's next message that the entry is committed, and apply
+//!    it too.
 //!
 //! # One failed address lookup
 //!
@@ -44,8 +43,8 @@
 //! 1. The region's leader on store 5 sends a heartbeat to each member. `RaftClient::send` has no
 //!    connection to store 502, so it queues the message and starts a task that connects.
 //! 2. The task asks for the address.
-//!    [`ResolverCache::resolve`](raft_client::ResolverCache::resolve) has none that is younger than
-//!    a minute, so `RaftClient::ask_pd` asks PD.
+//!    [`ResolverCache::resolve`](raft_client::ResolverCache::resolve) has no entry younger than a
+//!    minute, so `RaftClient::ask_pd` asks PD.
 //! 3. `Pd::get_store` has no record of the store, and answers "invalid store ID 502, not found".
 //! 4. `RaftClient::on_resolve_failed` drops the queue, and the leader's raft-rs hears that the
 //!    member is unreachable. What comes next differs by release, see
@@ -63,7 +62,7 @@
 //! force leader and the plans of unsafe recovery; PD's records, placement rules, checker, operators
 //! and unsafe recovery controller; TiDB's `SET TIFLASH REPLICA` and the poll behind AVAILABLE.
 //!
-//! Left out are keys and values (a write is its place in the log, and a row more), the Raft
+//! Left out are keys and values (a write is only a log entry that adds to a row count), the Raft
 //! group of PD's own members, and most of TiDB. FIDELITY.md has the whole list.
 //!
 //! # Using it
@@ -133,7 +132,7 @@
 //! - `proto`: commands, events and messages, as data;
 //! - `runtime`: the clock, the network and the machines;
 //! - [`pd`]: Placement Driver;
-//! - `tikv`: a store with its peers, and the client of their messages;
+//! - `tikv`: a store with its peers, and the raft client that sends their messages;
 //! - [`tidb`]: tables, their TiFlash replicas, and clients;
 //! - [`health`]: the rules that judge a cluster, simulated or real;
 //! - `cluster`: all of them together.

@@ -1,7 +1,7 @@
 //! Gives each script, style sheet and module a name with its content hash.
 //!
 //! A script refers to another file as `"./name"`, and the lab's page as `"name"`. References are
-//! rewritten before the hash is taken, so a changed module renames every script that leads to it.
+//! rewritten before the hash is taken, so a changed module renames every script that depends on it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -54,7 +54,7 @@ pub(crate) const LAB_PAGE: &str = "index.html";
 
 pub(crate) const PLAN_EXAMPLE: &str = "plan-example.txt";
 
-/// The endings of the files that get a hash. The others, such as icons, keep their names in `lab/`.
+/// The extensions of the files that get a hash. Others, such as icons, keep their names in `lab/`.
 const HASHED: [&str; 4] = [".css", ".js", ".txt", ".wasm"];
 
 const HASH_DIGITS: usize = 12;
@@ -74,19 +74,24 @@ impl Asset {
     }
 }
 
-/// All files of a build except the generated pages, by their plain names.
-pub(crate) struct Assets(pub(crate) BTreeMap<String, Asset>);
+/// All files of a build except the generated pages.
+pub(crate) struct Assets {
+    /// The files by their plain names, which have no hash and no folder.
+    pub(crate) by_name: BTreeMap<String, Asset>,
+}
 
 impl Assets {
-    /// Links the bundle with this crate's own files. Fails on a reference that leads nowhere.
+    /// Collects the bundle, this crate's own files and the example inputs of "Check your cluster",
+    /// and gives them their hashed names. Fails on a reference to a missing file.
     pub(crate) fn of(bundle: &Bundle) -> Result<Assets> {
         let mut sources = bundle.0.clone();
         sources.extend(OWN.iter().map(|&(name, text)| (name.to_owned(), text.into())));
         sources.insert(PLAN_EXAMPLE.to_owned(), plan_page::example().into());
-        let [inside, log] = plan_page::inside_18440();
-        sources.insert("plan-18440.txt".to_owned(), inside.into());
-        sources.insert("plan-18440-log.txt".to_owned(), log.into());
-        let mut assets = Assets(BTreeMap::new());
+        let [files_18440, log_18440] = plan_page::inside_18440();
+        sources.insert("plan-18440.txt".to_owned(), files_18440.into());
+        sources.insert("plan-18440-log.txt".to_owned(), log_18440.into());
+
+        let mut assets = Assets { by_name: BTreeMap::new() };
         for name in sources.keys().map(String::as_str).chain([LAB_PAGE]) {
             assets.link(name, &sources, 0)?;
         }
@@ -95,43 +100,51 @@ impl Assets {
 
     /// The path in the site of one of this crate's own files.
     pub(crate) fn path(&self, name: &str) -> &str {
-        &self.0[name].path
+        &self.by_name[name].path
     }
 
     /// The files by their paths in the site.
     pub(crate) fn files(&self) -> impl Iterator<Item = (String, Vec<u8>)> {
-        self.0.values().map(|asset| (asset.path.clone(), asset.content.clone()))
+        self.by_name.values().map(|asset| (asset.path.clone(), asset.content.clone()))
     }
 
-    /// Adds the file of this name, after all that it refers to.
+    /// Adds the file `name`, after adding every file that it refers to, because its own hash covers
+    /// their hashed names. `depth` counts the recursion, to detect cycles.
     fn link(&mut self, name: &str, sources: &Files, depth: usize) -> Result<()> {
-        if self.0.contains_key(name) {
+        if self.by_name.contains_key(name) {
             return Ok(());
         }
         ensure!(depth <= sources.len(), "{name} refers to itself");
         let source = sources.get(name).with_context(|| format!("there is no file {name}"))?;
-        let (mut content, mut needs) = (source.clone(), BTreeSet::new());
-        if name == LAB_PAGE || name.ends_with(".js") {
+
+        let mut content = source.clone();
+        let mut needs = BTreeSet::new();
+        let is_page = name == LAB_PAGE;
+        if is_page || name.ends_with(".js") {
             let original = str::from_utf8(source)?;
+            let references =
+                if is_page { named_by_page(original) } else { named_by_script(original) };
+            let (old_prefix, new_prefix) = if is_page { ("", "../assets/") } else { ("./", "./") };
             let mut text = original.to_owned();
-            let is_page = name == LAB_PAGE;
-            for other in if is_page { named_by_page(original) } else { named_by_script(original) } {
-                self.link(other, sources, depth + 1).with_context(|| format!("in {name}"))?;
-                let asset = &self.0[other];
+            for reference in references {
+                self.link(reference, sources, depth + 1).with_context(|| format!("in {name}"))?;
+                let asset = &self.by_name[reference];
                 let Some(hashed) = asset.path.strip_prefix("assets/") else { continue };
-                let (old, new) = if is_page { ("", "../assets/") } else { ("./", "./") };
-                text = text.replace(&format!("\"{old}{other}\""), &format!("\"{new}{hashed}\""));
-                needs.extend(asset.needs.iter().cloned().chain([other.to_owned()]));
+                let old = format!("\"{old_prefix}{reference}\"");
+                text = text.replace(&old, &format!("\"{new_prefix}{hashed}\""));
+                needs.insert(reference.to_owned());
+                needs.extend(asset.needs.iter().cloned());
             }
             content = text.into_bytes();
         }
-        let path = match name.rsplit_once('.').filter(|_| is_hashed(name)) {
-            Some((stem, ending)) => {
-                format!("assets/{stem}.{}.{ending}", &digest(&content)[..HASH_DIGITS])
+
+        let path = match name.rsplit_once('.') {
+            Some((stem, extension)) if is_hashed(name) => {
+                format!("assets/{stem}.{}.{extension}", &digest(&content)[..HASH_DIGITS])
             }
-            None => format!("lab/{name}"),
+            _ => format!("lab/{name}"),
         };
-        self.0.insert(name.to_owned(), Asset { path, content, needs });
+        self.by_name.insert(name.to_owned(), Asset { path, content, needs });
         Ok(())
     }
 }
@@ -142,20 +155,21 @@ pub fn digest(content: &[u8]) -> String {
 }
 
 fn is_hashed(name: &str) -> bool {
-    HASHED.iter().any(|ending| name.ends_with(ending))
+    HASHED.iter().any(|extension| name.ends_with(extension))
 }
 
 /// The files that a script refers to.
 fn named_by_script(script: &str) -> Vec<&str> {
     let names = script.split("\"./").skip(1).filter_map(|rest| rest.split('"').next());
-    // wasm-bindgen calls a module's imports `./NAME_bg.js`, which is no file.
+    // wasm-bindgen names a module's imports `./NAME_bg.js`, but there is no such file.
     names.filter(|name| is_hashed(name) && !name.ends_with("_bg.js")).collect()
 }
 
-/// The files of its own that a page names: in its links and scripts, and as the picture of a card.
+/// The local files that a page refers to in `link`, `script` and `img` tags, and as the preview
+/// image in a `meta` tag.
 pub(crate) fn named_by_page(page: &str) -> Vec<&str> {
     let tags = page.split('<').filter_map(|tag| tag.split_once('>').map(|(tag, _)| tag));
-    let named = tags.filter_map(|tag| {
+    let references = tags.filter_map(|tag| {
         let attribute = match tag.split_whitespace().next()? {
             "link" => "href=\"",
             "script" | "img" => "src=\"",
@@ -165,7 +179,8 @@ pub(crate) fn named_by_page(page: &str) -> Vec<&str> {
         let (_, value) = tag.split_once(attribute)?;
         value.split_once('"').map(|(value, _)| value)
     });
-    named.filter(|name| !name.contains(':') && !name.is_empty()).collect()
+    // A colon marks an absolute URL or a `data:` URL.
+    references.filter(|name| !name.contains(':') && !name.is_empty()).collect()
 }
 
 #[cfg(test)]

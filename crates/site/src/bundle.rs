@@ -1,5 +1,7 @@
-//! The files of the site that this crate cannot make: the wasm modules and the lab's page.
+//! The bundle: the site's files that this crate cannot generate, such as the wasm modules and the
+//! template of the lab's page. A built site has them under names with content hashes.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
@@ -17,7 +19,7 @@ impl Bundle {
     /// Reads the files of a folder, without its subfolders.
     ///
     /// # Errors
-    /// If one cannot be read.
+    /// If a file cannot be read.
     pub fn read(folder: &Path) -> Result<Bundle> {
         let mut files = Files::new();
         let entries = fs::read_dir(folder);
@@ -40,18 +42,25 @@ impl Bundle {
         for (name, path) in &paths {
             let mut content = read(&site.join(path))?;
             if let Ok(text) = str::from_utf8(&content) {
-                let mut text =
+                // The lab's page must become a template again.
+                let text =
                     if name == LAB_PAGE { live_pages::emptied(text) } else { text.to_owned() };
-                for (name, path) in &paths {
-                    let Some(hashed) = path.strip_prefix("assets/") else { continue };
-                    text = text.replace(&format!("../{path}"), name).replace(hashed, name);
-                }
-                content = text.into_bytes();
+                content = with_plain_names(text, &paths).into_bytes();
             }
             files.insert(name.clone(), content);
         }
         Ok(Bundle(files))
     }
+}
+
+/// Replaces each reference to a hashed file by the file's plain name. `paths` maps plain names to
+/// paths in the site.
+fn with_plain_names(mut text: String, paths: &BTreeMap<String, String>) -> String {
+    for (name, path) in paths {
+        let Some(hashed) = path.strip_prefix("assets/") else { continue };
+        text = text.replace(&format!("../{path}"), name).replace(hashed, name);
+    }
+    text
 }
 
 fn read(path: &Path) -> Result<Vec<u8>> {

@@ -1,4 +1,5 @@
-//! The embed dialog, for stories and for runs. `embed-dialog.js` opens it.
+//! The dialog that produces the HTML or Markdown for embedding a story or a run in another site.
+//! `embed-dialog.js` opens it and fills in the code.
 
 use figure::Story;
 use figure::header::other_language;
@@ -8,7 +9,7 @@ use yew::{Html, html};
 
 use crate::pages::Place;
 
-/// The values of the parameter `actions`, each with the key of its label.
+/// The values of the URL parameter `actions`, each with the text key of its label.
 const ACTIONS: [(Kind, &str); 8] = [
     (Kind::Switch, "embedding-action-switch"),
     (Kind::Fail, "embedding-action-fail"),
@@ -25,23 +26,29 @@ pub(crate) fn action_names() -> String {
     ACTIONS.map(|(kind, _)| kind.name()).join(",")
 }
 
-/// The section of a story's page that opens the dialog.
+/// The "embed" section of a story's page: a button, and a dialog that lets the reader choose the
+/// step, the language and the release.
 pub(crate) fn section(story: &Story, place: Place<'_>) -> Html {
     let lang = place.lang;
     let steps = story.moments.iter().zip(1..).map(|(moment, step): (_, usize)| {
         (step.to_string(), format!("{step}. {}", moment.title.get(lang)))
     });
     let languages = [lang, other_language(lang)];
-    let languages = languages.map(|one| (one.tag()[..2].to_owned(), one.own_name().to_owned()));
+    let languages =
+        languages.map(|language| (language.tag()[..2].to_owned(), language.own_name().to_owned()));
+    // An empty value stands for the default, the story's first release.
     let releases = story.releases.pair().map(|[first, second]| {
         let options = [("", first), (second.name(), second)];
         options.map(|(value, release)| (value.to_owned(), figure::release(release, lang)))
     });
+
     let choices = html! {
         <>
             { select("step", lang.text("embedding-step"), steps) }
             { select("lang", lang.text("embedding-language"), languages) }
-            { for releases.map(|all| select("release", lang.text("embedding-release"), all)) }
+            if let Some(releases) = releases {
+                { select("release", lang.text("embedding-release"), releases) }
+            }
         </>
     };
     html! {
@@ -73,6 +80,8 @@ pub(crate) fn run_dialog(lang: Lang, address: Option<&str>) -> Html {
     dialog(choices, lang, address)
 }
 
+/// The dialog as a `<template>`: the caller's `choices`, the options common to stories and runs, a
+/// preview, and the code to copy. `address` is the site's public URL, if known.
 fn dialog(choices: Html, lang: Lang, address: Option<&str>) -> Html {
     let themes = [
         ("", "embedding-theme-system"),
@@ -108,6 +117,7 @@ fn dialog(choices: Html, lang: Lang, address: Option<&str>) -> Html {
     }
 }
 
+/// Turns (value, text key) pairs into the (value, label) pairs for [`select`].
 fn translated<const N: usize>(
     options: [(&str, &'static str); N],
     lang: Lang,
@@ -115,6 +125,7 @@ fn translated<const N: usize>(
     options.map(|(value, key)| (value.to_owned(), lang.text(key).to_owned()))
 }
 
+/// A labelled drop-down list of (value, label) options.
 fn select(
     name: &'static str,
     label: &'static str,
@@ -130,6 +141,7 @@ fn checkbox(name: &'static str, value: &'static str, label: &'static str) -> Htm
     html! { <label><input type="checkbox" {name} {value} checked=true />{ label }</label> }
 }
 
+/// A read-only text area for generated code, with a button to copy it.
 fn code(name: &'static str, label: &'static str, lang: Lang) -> Html {
     html! {
         <div>

@@ -1,4 +1,4 @@
-//! The list of terms: a page of the manual, and the end of a single file.
+//! The glossary's list of terms, for the manual and for the end of a single-file story.
 
 use figure::terms;
 use text::Lang;
@@ -8,7 +8,7 @@ use yew::{Html, html};
 /// The path of the manual's page, within the folder of its language.
 pub(crate) const PAGE: &str = "docs/glossary.html";
 
-/// The terms in alphabetical order, with the meanings that their tooltips have.
+/// The terms in alphabetical order, with the same explanations as their tooltips.
 pub(crate) fn list(mut entries: Vec<&Entry>, lang: Lang) -> Html {
     entries.sort_by_key(|entry| entry.term.to_lowercase());
     html! {

@@ -1,4 +1,4 @@
-//! The list of incidents.
+//! The page that lists the incidents, as cards grouped by subject.
 
 use figure::{Moment, Story};
 use scenario::Scenario;
@@ -17,11 +17,12 @@ const GROUPS: [(&str, &[&str]); 4] = [
     ),
 ];
 
-/// The incidents whose title names an earlier step than their last, with the place of that step.
+/// The incidents whose title describes a step before their last, with the index of that step.
 const TITLED_STEPS: [(&str, usize); 3] =
     [("tikv-18197", 2), ("cache-masks-the-change", 1), ("live-store-tombstone", 2)];
 
-/// The moment that a story's title names: an incident's outcome, or the cause of a tour's act.
+/// The moment that a story's title describes, for the picture on its card: usually an incident's
+/// last step, or the step of the first cause in an act of the tour.
 pub(crate) fn titled_moment(story: &Story) -> Option<&Moment> {
     match TITLED_STEPS.iter().find(|(id, _)| *id == story.id) {
         Some((_, step)) => story.moments.get(*step),
@@ -30,30 +31,33 @@ pub(crate) fn titled_moment(story: &Story) -> Option<&Moment> {
     }
 }
 
-/// The page's `main` element.
+/// The page's `main` element: a heading and cards for each group that has stories.
 pub(crate) fn list(stories: &[&Scenario], place: Place<'_>) -> Html {
     let group_of =
         |story: &Scenario| GROUPS.iter().position(|(_, ids)| ids.contains(&story.id.as_str()));
-    let group = |(at, key): (Option<usize>, &'static str)| {
-        let own: Vec<&Scenario> =
-            stories.iter().copied().filter(|story| group_of(story) == at).collect();
+    let group = |(index, key): (Option<usize>, &'static str)| {
+        let members: Vec<&Scenario> =
+            stories.iter().copied().filter(|story| group_of(story) == index).collect();
         html! {
-            if !own.is_empty() {
+            if !members.is_empty() {
                 <h2>{ place.lang.text(key) }</h2>
-                <ul>{ for own.into_iter().map(|story| card(story, place)) }</ul>
+                <ul>{ for members.into_iter().map(|story| card(story, place)) }</ul>
             }
         }
     };
-    let named = GROUPS.iter().enumerate().map(|(at, (key, _))| (Some(at), *key));
+    // Stories that are in no group come last.
+    let named_groups = GROUPS.iter().enumerate().map(|(index, (key, _))| (Some(index), *key));
+    let groups = named_groups.chain([(None, "incidents-other")]);
     html! {
         <main class="incidents" id="incidents">
             <h1>{ place.lang.text("header-incidents") }</h1>
             <p>{ place.lang.text("incidents-description") }</p>
-            { for named.chain([(None, "incidents-other")]).map(group) }
+            { for groups.map(group) }
         </main>
     }
 }
 
+/// A story's card: its picture, title and opening, the releases it compares, and its GitHub issue.
 fn card(story: &Scenario, place: Place<'_>) -> Html {
     let lang = place.lang;
     let href = place.to(lang, &format!("incidents/{}.html", story.id));

@@ -6,13 +6,15 @@ use yew::{Html, html};
 
 use crate::pages::Place;
 
+/// The site's header for the page at path `name`, with a link to the page in the other language.
 pub(crate) fn header(current: Section, name: &str, place: Place<'_>) -> Html {
     let Place { lang, root, .. } = place;
     let translation = place.to(other_language(lang), name);
     html! { <SiteHeader {lang} {root} {current} {translation} /> }
 }
 
-/// A story or the list of incidents, between header and footer.
+/// Puts the header and the footer around `main`, the content of a story or of the list of
+/// incidents. A story's footer links to its GitHub issue.
 pub(crate) fn around(main: Html, name: &str, story: Option<&Story>, place: Place<'_>) -> Html {
     let lang = place.lang;
     html! {
@@ -30,7 +32,7 @@ pub(crate) fn around(main: Html, name: &str, story: Option<&Story>, place: Place
     }
 }
 
-/// The button that keeps the whole site. Its script also keeps the page that is being read.
+/// The button that saves the whole site for offline use. Its script also saves the current page.
 pub(crate) fn offline_button(place: Place<'_>) -> Html {
     let lang = place.lang;
     html! {

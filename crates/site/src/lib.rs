@@ -1,7 +1,13 @@
-//! The static site, made in memory from the stories and a [`Bundle`] of compiled files.
+//! Generates the static site in memory, from the stories and a [`Bundle`] of compiled files.
 //!
-//! Pages, pictures and `embed.js` have fixed addresses. All that a page loads is in `assets/` under
-//! a name with a content hash, so that no cache can combine the files of two builds.
+//! A story is a scenario that has been played, with a picture of each step. The live pages (the
+//! playground, the lab, the course and the embedded cluster) run the simulation in the browser; all
+//! other pages are static. Start at [`build`], then read `pages`. [`OnDemand`] makes the same files
+//! one at a time for a server, and [`single_file()`] packs one story into one HTML file.
+//!
+//! Pages, pictures and `embed.js` have fixed addresses. Everything that a page loads is in
+//! `assets/` under a name with a content hash, so that no cache can combine the files of two
+//! builds.
 
 #![allow(clippy::wildcard_enum_match_arm, reason = "presentation picks a few variants of many")]
 
@@ -40,7 +46,7 @@ pub use on_demand::OnDemand;
 pub use pages::{live_page, rendered};
 pub use single_file::{is_single_file, single_file};
 
-/// Contents by relative path, with `/` between folders.
+/// File contents by relative path, with `/` between folders.
 pub type Files = BTreeMap<String, Vec<u8>>;
 
 /// Plays all incidents of the library.
@@ -48,8 +54,8 @@ pub fn stories() -> Vec<Story> {
     library::ids().filter_map(library::load).map(|scenario| Story::tell(&scenario)).collect()
 }
 
-/// Makes the site of these stories, with the playground on the front page. `address` is where the
-/// site will be, if that is known: search engines want it in full.
+/// Builds the site with these stories, and the playground as its front page. `address` is the
+/// site's public URL, if known: search engines need absolute links.
 ///
 /// # Errors
 /// If the bundle is incomplete.
@@ -58,8 +64,8 @@ pub fn build(bundle: &Bundle, stories: &[Story], address: Option<&str>) -> Resul
     assemble(bundle, stories, None, address.as_deref())
 }
 
-/// Makes the site of one scenario: its live cluster, and as the front page its story, if a step has
-/// a `look`.
+/// Builds the site of an author's own scenario. It has a live page for the cluster and, if any step
+/// has a `look` line, the story as its front page.
 ///
 /// # Errors
 /// If the bundle is incomplete.
@@ -70,21 +76,24 @@ pub fn build_figure(bundle: &Bundle, story: Story) -> Result<Files> {
     assemble(bundle, &stories, Some(&scenario), None)
 }
 
+/// Generates all files of a site. `authors_scenario` is set for the site of a single scenario.
 fn assemble(
     bundle: &Bundle,
     stories: &[Story],
-    own: Option<&Scenario>,
+    authors_scenario: Option<&Scenario>,
     address: Option<&str>,
 ) -> Result<Files> {
     let assets = Assets::of(bundle)?;
     let mut files: Files = assets.files().collect();
-    let told = Vec::from_iter(stories.iter().map(|story| &story.scenario));
-    let mut pages = Pages::new(None, &told, &assets, address);
-    pages.add_general(own);
+
+    let scenarios = Vec::from_iter(stories.iter().map(|story| &story.scenario));
+    let mut pages = Pages::new(None, &scenarios, &assets, address);
+    pages.add_general(authors_scenario);
     for story in stories {
-        pages.add_story(story, own.is_some());
+        pages.add_story(story, authors_scenario.is_some());
     }
-    // The lab's finished page replaces its template.
+
+    // This also replaces the template of the lab's page, which is among the assets.
     files.extend(pages.files);
     files.extend(manual::pages(bundle, &assets, address)?);
     manifest::add(&mut files, &assets);

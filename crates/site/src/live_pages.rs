@@ -1,6 +1,7 @@
 //! The pages that run the app: the playground, the lab, the course and the embedded cluster.
 //!
-//! All are made from the bundle's `index.html`, whose slots are filled here.
+//! All are made from one template, the bundle's `index.html`, whose slots are filled here. Until
+//! the simulation has loaded, they show a poster: a static copy of the app's first screen.
 
 use figure::header::folder;
 use scenario::library;
@@ -21,7 +22,7 @@ pub(crate) enum Mode {
     Playground,
     Lab,
     Course,
-    /// The simulation is loaded at the first touch.
+    /// For an iframe in another site. The simulation loads only on the first interaction.
     Embed,
 }
 
@@ -36,11 +37,12 @@ pub(crate) struct LivePage<'a> {
 }
 
 impl LivePage<'_> {
-    /// The whole document.
+    /// The complete HTML document: the template with all four slots filled.
     pub(crate) fn html(&self, poster: &Poster) -> String {
         let LivePage { mode, place, .. } = *self;
-        // The lab has one address for both languages.
-        let languages = || Lang::ALL.into_iter().filter(|l| mode == Mode::Lab || *l == place.lang);
+        // The lab has one address for both languages, so its page needs the content of both.
+        let languages =
+            || Lang::ALL.into_iter().filter(|lang| mode == Mode::Lab || *lang == place.lang);
         let style = html! { <link rel="stylesheet" href={place.asset("live-page.css")} /> };
         let posters = languages()
             .map(|lang| poster.html(&LivePage { place: Place { lang, ..place }, ..*self }));
@@ -60,26 +62,33 @@ impl LivePage<'_> {
         fill(&self.template(poster), [self.head(), style, posters.collect(), dialogs].map(rendered))
     }
 
-    /// The lab's page, moved to this page's folder and mode.
+    /// The template, which is written for the lab, adapted to this page's mode, folder and
+    /// language.
     fn template(&self, poster: &Poster) -> String {
         let Place { lang, root, assets, .. } = self.place;
-        let lab = String::from_utf8_lossy(&assets.0[LAB_PAGE].content);
+        let lab = String::from_utf8_lossy(&assets.by_name[LAB_PAGE].content);
         let mode = match self.mode {
             Mode::Lab => return lab.into_owned(),
             Mode::Playground => "data-mode=\"playground\"",
-            // The poster shows the playground, so the course has only its cover.
+            // `data-asked` hides the poster's screen, which shows the playground and not the
+            // course.
             Mode::Course => "data-mode=\"course\" data-course data-asked",
             Mode::Embed => "data-mode=\"embed\" data-waits",
         };
-        // The module must not compete with the first picture, and the web manifest is the lab's.
+
+        // Drop the preload of the wasm module, which would compete with the first picture, and the
+        // web manifest and the title, which are the lab's.
         let is_kept = |line: &&str| {
             !["rel=\"preload\"", "rel=\"manifest\"", "<title>"].iter().any(|tag| line.contains(tag))
         };
         let mut page: String = lab.split_inclusive('\n').filter(is_kept).collect();
+
+        // The template's links are relative to `lab/`.
         for file in named_by_page(&lab) {
             let path = file.strip_prefix("../").map_or(format!("lab/{file}"), str::to_owned);
             page = page.replace(&format!("\"{file}\""), &format!("\"{root}{path}\""));
         }
+
         let mut attributes = format!("lang=\"{}\" data-lang=\"{}\"", lang.tag(), &lang.tag()[..2]);
         if let Some(link) = &poster.link {
             attributes += &format!(" data-run=\"{link}\"");
@@ -87,14 +96,17 @@ impl LivePage<'_> {
         page.replacen("lang=\"en\" data-mode=\"lab\"", &format!("{attributes} {mode}"), 1)
     }
 
+    /// The page's own part of `<head>`: its title, data for search engines, and early scripts.
     fn head(&self) -> Html {
         let LivePage { mode, name, place, story } = *self;
         let lang = place.lang;
-        let [title, description] = match mode {
-            Mode::Course => ["course-page-title", "course-intro"],
-            Mode::Playground | Mode::Lab | Mode::Embed => ["front-title", "front-description"],
-        }
-        .map(|key| lang.text(key));
+        let (title, description) = if mode == Mode::Course {
+            (lang.text("course-page-title"), lang.text("course-intro"))
+        } else {
+            (lang.text("front-title"), lang.text("front-description"))
+        };
+        // The playground is also the front page, which search engines should prefer.
+        let canonical_site = if name == PLAYGROUND { place.address } else { None };
         html! {
             <>
                 <meta name="description" content={description} />
@@ -108,7 +120,7 @@ impl LivePage<'_> {
                 if name == FRONT || mode == Mode::Course {
                     { alternates(name, place) }
                 }
-                if let Some(address) = place.address.filter(|_| name == PLAYGROUND) {
+                if let Some(address) = canonical_site {
                     <link rel="canonical" href={format!("{address}{}", folder(lang))} />
                 }
                 if mode == Mode::Playground { { cards(place) } }
@@ -123,7 +135,8 @@ impl LivePage<'_> {
     }
 }
 
-/// Names the pictures of the tour's ending, so that they are there in time and are kept offline.
+/// Prefetch links for the pictures on the tour's last screen, so that they load in time and are
+/// saved for offline use.
 fn cards(place: Place<'_>) -> Html {
     let acts = library::tour().filter_map(library::load).filter(|part| !part.causes.is_empty());
     let card = |act: scenario::Scenario| {
@@ -133,7 +146,8 @@ fn cards(place: Place<'_>) -> Html {
     acts.map(card).collect()
 }
 
-/// The place and the words for `live-page.js` to report wrong parameters.
+/// A hidden alert in which `live-page.js` reports invalid URL parameters. Its attributes carry the
+/// messages and the valid values.
 fn parameter_problems(lang: Lang) -> Html {
     let scenarios: Vec<_> = library::clusters()
         .map(|(id, _)| id)
@@ -155,11 +169,14 @@ pub(crate) fn emptied(page: &str) -> String {
     fill(page, Default::default())
 }
 
+/// Replaces the content of each slot of `page`. `contents` are in the order of [`SLOTS`].
 fn fill(page: &str, contents: [String; SLOTS.len()]) -> String {
     let mut page = page.to_owned();
     for (slot, content) in SLOTS.iter().zip(contents) {
-        let (open, close) = (format!("<!--{slot}-->"), format!("<!--/{slot}-->"));
-        if let Some((start, end)) = page.find(&open).zip(page.find(&close))
+        let open = format!("<!--{slot}-->");
+        let close = format!("<!--/{slot}-->");
+        if let Some(start) = page.find(&open)
+            && let Some(end) = page.find(&close)
             && start < end
         {
             page.replace_range(start + open.len()..end, &content);

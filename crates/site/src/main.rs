@@ -1,6 +1,8 @@
-//! Writes the site for `cargo xtask`: `site BUNDLE FOLDER [ADDRESS]`. For the author of a story,
-//! `site FILE.scn` prints what its figure shows after each step. `site --sides` rewrites
-//! `sides.txt` and `first-act.txt`.
+//! The site generator, in three modes:
+//!
+//! - `site BUNDLE FOLDER [ADDRESS]` writes the site. `cargo xtask` calls this.
+//! - `site FILE.scn` prints what a story's figure shows after each step, for its author.
+//! - `site --sides` regenerates `sides.txt` and `first-act.txt`, the cached release comparisons.
 #![expect(clippy::print_stdout, reason = "what is written for a terminal")]
 
 use std::{env, fs, path::Path};

@@ -1,7 +1,9 @@
 //! The manual at `docs/`, rendered from the repository's Markdown.
 //!
-//! The bundle carries the Markdown, so an edit to it compiles nothing, and a built site can hand it
-//! on. Every page is there in each language: one without a translation shows its original.
+//! The bundle carries the Markdown, so editing it needs no compilation, and it can be recovered
+//! from a built site. Every page exists in each language: one without a translation shows the
+//! English original. Start at [`pages`]; `page` lays out one page, and `markdown` converts its
+//! text.
 
 mod contents;
 mod figures;
@@ -30,7 +32,7 @@ pub(crate) const FOLDER: &str = "docs/";
 /// The manual's first page.
 pub(crate) const INDEX: &str = "docs/index.html";
 
-/// Fails if [`pages`] would.
+/// Checks the bundle's manual without rendering it. Fails exactly if [`pages`] would.
 pub(crate) fn check(bundle: &Bundle) -> Result<()> {
     Sources::of(bundle).map(drop)
 }
@@ -48,6 +50,7 @@ pub(crate) fn pages(bundle: &Bundle, assets: &Assets, address: Option<&str>) -> 
     });
     let mut files = Files::new();
     let Some(sources) = Sources::of(bundle)? else {
+        // The bundle has no manual, but other pages link to these two, so write placeholders.
         for place in places {
             for name in [INDEX, crate::glossary::PAGE] {
                 files
@@ -56,6 +59,7 @@ pub(crate) fn pages(bundle: &Bundle, assets: &Assets, address: Option<&str>) -> 
         }
         return Ok(files);
     };
+
     let figures = Figures::simulate();
     for place in places {
         let contents = contents::groups(&sources, place.lang);

@@ -1,5 +1,8 @@
-//! The pages of the site and their addresses. All steps of a story are in its HTML, so that it can
-//! be read without a script.
+//! Generates the site's pages and pictures, and assigns their addresses.
+//!
+//! [`Pages`] collects the files, either all or only one that a server needs. Each page exists once
+//! per language. A story is a played scenario, and a moment is its state after a step. All moments
+//! are in the story's HTML, so that it can be read without JavaScript.
 
 use std::cell::LazyCell;
 use std::ops::Deref;
@@ -23,20 +26,20 @@ const POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; 
     img-src 'self' data:; connect-src 'self'; frame-src 'self'; worker-src 'self'; \
     base-uri 'self'; form-action 'none'";
 
-/// Where a page lies, for the links in it.
+/// A page's language, location and kind of site, from which its links are built.
 #[derive(Clone, Copy)]
 pub(crate) struct Place<'a> {
     pub(crate) lang: Lang,
     pub(crate) assets: &'a Assets,
-    /// The way to the site's root, such as `../../`.
+    /// The relative path to the site's root, such as `../../`.
     pub(crate) root: &'static str,
-    /// Where the site will be, if that is known.
+    /// The site's public URL, if known.
     pub(crate) address: Option<&'a str>,
-    /// Whether the lab and the other pages are there as well, or all is in a single file.
+    /// Whether the lab and the other pages exist as well. False for a single-file story.
     pub(crate) has_site: bool,
     /// Whether all incidents have a page. An author's site has only its own story.
     pub(crate) has_library: bool,
-    /// Whether the figure stands alone, in a page of documentation.
+    /// Whether the story is shown alone, in an iframe of another site.
     pub(crate) is_embedded: bool,
 }
 
@@ -46,31 +49,33 @@ impl Place<'_> {
         format!("{}{}", self.root, self.assets.path(name))
     }
 
-    /// The way to a page in a language.
+    /// The relative link to a page in a language.
     pub(crate) fn to(self, lang: Lang, page: &str) -> String {
         format!("{}{}{page}", self.root, folder(lang))
     }
 
-    /// Where the terms lead. A single file lists them itself.
+    /// The glossary to which terms link. A single-file story has its own list of terms.
     pub(crate) fn glossary(self) -> Glossary {
         let page = if self.has_site { self.to(self.lang, glossary::PAGE) } else { String::new() };
         Glossary { lang: self.lang, page }
     }
 
-    /// The way to the lab, which a single file has in itself. `run` follows its address, and begins
-    /// with `?` or `#`. The lab opens in the language of the page.
+    /// The link that opens a run in the lab, in the page's language. `run` is a query (`?…`), a
+    /// fragment (`#…`), or empty.
     pub(crate) fn lab_at(self, run: &str) -> String {
         let lang = &self.lang.tag()[..2];
-        let incident = run.split('&').next().unwrap_or_default();
-        match (self.has_site, incident.strip_prefix('?')) {
-            // A fragment alone would not load the file again.
-            (false, None) => format!("?lang={lang}{run}"),
-            (false, Some(_)) => run.to_owned(),
-            (true, None) => format!("{}lab/?lang={lang}{run}", self.root),
-            (true, Some(_)) => {
-                format!("{}lab/{incident}&lang={lang}{}", self.root, &run[incident.len()..])
-            }
+        let is_query = run.starts_with('?');
+        // A single-file story contains the lab, so it links to itself. The link needs a query,
+        // because a fragment alone would not reload the file.
+        if !self.has_site {
+            return if is_query { run.to_owned() } else { format!("?lang={lang}{run}") };
         }
+        if !is_query {
+            return format!("{}lab/?lang={lang}{run}", self.root);
+        }
+        // The language goes after the first parameter, which names the incident.
+        let (incident, rest) = run.split_at(run.find('&').unwrap_or(run.len()));
+        format!("{}lab/{incident}&lang={lang}{rest}", self.root)
     }
 }
 
@@ -90,10 +95,10 @@ pub fn live_page(scenario: &Scenario) -> String {
     format!("live/{}.html", scenario.id)
 }
 
-/// The files with a fixed address, while they are made.
+/// Collects the site's files that have a fixed address.
 pub(crate) struct Pages<'a> {
     pub(crate) files: Files,
-    /// The one path that is wanted; `None` for all.
+    /// The only path to generate; `None` to generate all.
     only: Option<&'a str>,
     /// The scenarios that have a story on the site.
     told: &'a [&'a Scenario],
@@ -102,16 +107,18 @@ pub(crate) struct Pages<'a> {
 }
 
 impl<'a> Pages<'a> {
+    /// An empty collection for a site with the stories of `scenarios`. With `only`, every file but
+    /// the one at that path is skipped.
     pub(crate) fn new(
         only: Option<&'a str>,
-        told: &'a [&'a Scenario],
+        scenarios: &'a [&'a Scenario],
         assets: &'a Assets,
         address: Option<&'a str>,
     ) -> Pages<'a> {
-        Pages { files: Files::new(), only, told, assets, address }
+        Pages { files: Files::new(), only, told: scenarios, assets, address }
     }
 
-    /// Makes a file in the folder of a language, if it is wanted.
+    /// Adds a file to the folder of a language. `content` runs only if the file is wanted.
     fn put(&mut self, lang: Lang, name: &str, content: impl FnOnce() -> String) {
         let path = format!("{}{name}", folder(lang));
         if self.only.is_none_or(|only| only == path) {
@@ -119,41 +126,30 @@ impl<'a> Pages<'a> {
         }
     }
 
-    /// The places of a language's pages: in its folder, and one folder below.
+    /// The contexts for a language's pages: for those in its folder, and those in a subfolder.
     fn places(&self, lang: Lang) -> [Place<'a>; 2] {
-        let Pages { assets, address, told, .. } = *self;
-        let has_library = library::ids().all(|id| told.iter().any(|story| story.id == id));
+        let has_library = library::ids().all(|id| self.told.iter().any(|story| story.id == id));
+        // English pages are in the site's root, and the others in a folder of their language.
         let roots = if lang == Lang::En { ["", "../"] } else { ["../", "../../"] };
-        let (has_site, is_embedded) = (true, false);
-        roots.map(|root| Place { lang, assets, root, address, has_site, has_library, is_embedded })
+        roots.map(|root| Place {
+            lang,
+            assets: self.assets,
+            root,
+            address: self.address,
+            has_site: true,
+            has_library,
+            is_embedded: false,
+        })
     }
 
-    /// Adds all that needs no incident to be played. An author's `own` scenario gets a live page.
-    pub(crate) fn add_general(&mut self, own: Option<&Scenario>) {
-        let Pages { assets, address, told, .. } = *self;
-        let first_act = library::tour().next().expect("the tour has an act");
-        let [tour, poster] =
-            [first_act, library::PLAYGROUND].map(|id| LazyCell::new(move || Poster::simulate(id)));
-        let story = told.iter().map(|story| story.id.as_str()).find(|id| *id == PLAYGROUND_STORY);
-        let own = own.map(|scenario| (live_page(scenario), Poster::after_set_up(scenario)));
+    /// Adds every file that does not belong to a story. An author's scenario gets a live page.
+    pub(crate) fn add_general(&mut self, authors_scenario: Option<&Scenario>) {
+        self.add_live_pages(authors_scenario);
+        let scenarios = self.told;
         for lang in Lang::ALL {
-            let [top, below] = self.places(lang);
-            let mut live = |mode, name: &str, place, poster: &dyn Deref<Target = Poster>| {
-                self.put(lang, name, || LivePage { mode, name, place, story }.html(poster));
-            };
-            live(Mode::Playground, FRONT, top, &tour);
-            live(Mode::Playground, PLAYGROUND, top, &tour);
-            live(Mode::Embed, LIVE, top, &poster);
-            live(Mode::Course, COURSE, below, &poster);
-            if lang == Lang::En {
-                live(Mode::Lab, LAB, below, &poster);
-            }
-            if let Some((name, poster)) = &own {
-                live(Mode::Embed, name, below, &poster);
-            }
-            self.put(lang, "pictures/playground.svg", || poster.svg_file(lang));
+            let [top, subfolder] = self.places(lang);
             self.put(lang, PLAN, || plan(top));
-            self.put(lang, INCIDENTS, || incidents(told, below));
+            self.put(lang, INCIDENTS, || incidents(scenarios, subfolder));
         }
         for act in library::tour() {
             if self.may_want(act)
@@ -162,52 +158,98 @@ impl<'a> Pages<'a> {
                 self.add_thumbnails(&Story::tell(&scenario));
             }
         }
+        self.add_root_files();
+    }
+
+    /// Adds the pages that run the app, and the playground's picture. Each page shows a poster, a
+    /// static first screen, until the simulation has loaded.
+    fn add_live_pages(&mut self, authors_scenario: Option<&Scenario>) {
+        // A poster takes a simulation, so make it only if a wanted page needs it.
+        let first_act = library::tour().next().expect("the tour has an act");
+        let [tour_poster, playground_poster] =
+            [first_act, library::PLAYGROUND].map(|id| LazyCell::new(move || Poster::simulate(id)));
+        let authors_page =
+            authors_scenario.map(|scenario| (live_page(scenario), Poster::after_set_up(scenario)));
+        let story =
+            self.told.iter().map(|story| story.id.as_str()).find(|id| *id == PLAYGROUND_STORY);
+
+        for lang in Lang::ALL {
+            let [top, subfolder] = self.places(lang);
+            let mut add_page = |mode, name: &str, place, poster: &dyn Deref<Target = Poster>| {
+                self.put(lang, name, || LivePage { mode, name, place, story }.html(poster));
+            };
+            add_page(Mode::Playground, FRONT, top, &tour_poster);
+            add_page(Mode::Playground, PLAYGROUND, top, &tour_poster);
+            add_page(Mode::Embed, LIVE, top, &playground_poster);
+            add_page(Mode::Course, COURSE, subfolder, &playground_poster);
+            // The lab has one page for both languages.
+            if lang == Lang::En {
+                add_page(Mode::Lab, LAB, subfolder, &playground_poster);
+            }
+            if let Some((name, poster)) = &authors_page {
+                add_page(Mode::Embed, name, subfolder, &poster);
+            }
+            self.put(lang, "pictures/playground.svg", || playground_poster.svg_file(lang));
+        }
+    }
+
+    /// Adds the files that exist only once, in the site's root, which is also the English folder.
+    fn add_root_files(&mut self) {
+        let Pages { assets, address, told: scenarios, .. } = *self;
         self.put(Lang::En, "embed.js", || include_str!("../assets/embed.js").to_owned());
-        self.put(Lang::En, "404.html", || missing(told, assets, address));
-        // Earlier releases had these in the root.
-        for (name, asset) in &assets.0 {
-            let was_there =
+        self.put(Lang::En, "404.html", || missing(scenarios, assets, address));
+
+        // Earlier releases had these files in the root, so keep their addresses working.
+        for (name, asset) in &assets.by_name {
+            let was_in_root =
                 name == PLAN_EXAMPLE || name.ends_with(".png") || name.ends_with(".svg");
-            if was_there && self.may_want(name) {
+            if was_in_root && self.may_want(name) {
                 self.files.insert(name.clone(), asset.content.clone());
             }
         }
+
+        // A sitemap needs absolute URLs.
         if let Some(address) = address.map(|address| address.trim_end_matches('/')) {
-            self.put(Lang::En, "sitemap.xml", || map(told, address));
+            self.put(Lang::En, "sitemap.xml", || map(scenarios, address));
             let robots = || format!("User-agent: *\nSitemap: {address}/sitemap.xml\n");
             self.put(Lang::En, "robots.txt", robots);
         }
     }
 
-    /// Whether a file is wanted that has this in its path, as those of a story have its ID.
+    /// Whether a wanted path could contain `name`. The files of a story all contain its ID.
     pub(crate) fn may_want(&self, name: &str) -> bool {
         self.only.is_none_or(|only| only.contains(name))
     }
 
-    /// Adds a story's page, its page for frames, and its pictures. An author's story is the front
-    /// page too.
+    /// Adds a story's page, its page for iframes, and its pictures. With `is_front`, as for an
+    /// author's own story, it is also the front page.
     pub(crate) fn add_story(&mut self, story: &Story, is_front: bool) {
-        let (id, sides) = (&story.id, sides::of(&story.scenario));
+        let id = &story.id;
+        let comparison = sides::of(&story.scenario);
         self.add_thumbnails(story);
         for lang in Lang::ALL {
             let [top, place] = self.places(lang);
+            // Rendering the moments is slow, so both pages share them.
             let moments = LazyCell::new(|| story_page::moments(story, place));
             let name = format!("incidents/{id}.html");
-            self.put(lang, &name, || whole_story(story, &moments, &sides, &name, place));
+            self.put(lang, &name, || whole_story(story, &moments, &comparison, &name, place));
+
             let name = format!("embed/{id}.html");
             self.put(lang, &name, || {
                 let embedded = Place { is_embedded: true, ..place };
-                let body = story_page::alone(story, &moments, &sides, embedded);
-                let sides = sides::attribute(&story.scenario, &sides);
+                let body = story_page::alone(story, &moments, &comparison, embedded);
+                let sides = sides::attribute(&story.scenario, &comparison);
                 page(place, about(story, lang), &name, Some(&sides), body)
             });
-            for (at, moment) in story.moments.iter().enumerate() {
-                let name = format!("pictures/{id}-{}.svg", at + 1);
+
+            for (index, moment) in story.moments.iter().enumerate() {
+                let name = format!("pictures/{id}-{}.svg", index + 1);
                 self.put(lang, &name, || moment::svg_file(moment, lang));
             }
             if is_front {
+                // Relative links differ in the top folder, so the moments are rendered again.
                 let moments = story_page::moments(story, top);
-                self.put(lang, FRONT, || whole_story(story, &moments, &sides, FRONT, top));
+                self.put(lang, FRONT, || whole_story(story, &moments, &comparison, FRONT, top));
             }
         }
     }
@@ -234,49 +276,43 @@ fn incidents(stories: &[&Scenario], place: Place<'_>) -> String {
     page(place, about, INCIDENTS, None, body)
 }
 
+/// A story's complete page at path `name`, with the site's header and footer. `moments` are its
+/// rendered steps, and `comparison` is its outcome in every release.
 fn whole_story(
     story: &Story,
     moments: &[Html],
-    sides: &Comparison,
+    comparison: &Comparison,
     name: &str,
     place: Place<'_>,
 ) -> String {
-    let body =
-        layout::around(story_page::whole(story, moments, sides, place), name, Some(story), place);
-    page(
-        place,
-        about(story, place.lang),
-        name,
-        Some(&sides::attribute(&story.scenario, sides)),
-        body,
-    )
+    let main = story_page::whole(story, moments, comparison, place);
+    let body = layout::around(main, name, Some(story), place);
+    let sides = sides::attribute(&story.scenario, comparison);
+    page(place, about(story, place.lang), name, Some(&sides), body)
 }
 
 fn about(story: &Story, lang: Lang) -> [&str; 2] {
     [story.title.get(lang), story.opening.get(lang)]
 }
 
-/// What search engines read first.
+/// The content of `sitemap.xml`: the main pages and all stories, in every language.
 fn map(stories: &[&Scenario], address: &str) -> String {
-    let pages = stories.iter().map(|story| format!("incidents/{}.html", story.id));
-    let pages: Vec<String> = ["", COURSE, INCIDENTS, crate::manual::INDEX]
-        .map(String::from)
-        .into_iter()
-        .chain(pages)
-        .collect();
-    let urls = Lang::ALL.iter().flat_map(|lang| {
-        pages
-            .iter()
-            .map(|page| format!("<url><loc>{address}/{}{page}</loc></url>\n", folder(*lang)))
-    });
+    let mut pages = Vec::from(["", COURSE, INCIDENTS, crate::manual::INDEX].map(String::from));
+    pages.extend(stories.iter().map(|story| format!("incidents/{}.html", story.id)));
+
+    let mut urls = String::new();
+    for lang in Lang::ALL {
+        for page in &pages {
+            urls += &format!("<url><loc>{address}/{}{page}</loc></url>\n", folder(lang));
+        }
+    }
     format!(
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<urlset \
-         xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\">\n{}</urlset>\n",
-        urls.collect::<String>()
+         xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\">\n{urls}</urlset>\n"
     )
 }
 
-/// The page of a single file, without its styles and scripts.
+/// The page of a single-file story. The caller inlines its styles and scripts.
 pub(crate) fn alone(story: &Story, lang: Lang, assets: &Assets) -> String {
     let place = Place {
         lang,
@@ -287,18 +323,23 @@ pub(crate) fn alone(story: &Story, lang: Lang, assets: &Assets) -> String {
         has_library: false,
         is_embedded: false,
     };
-    let sides = sides::of(&story.scenario);
-    let body = story_page::alone(story, &story_page::moments(story, place), &sides, place);
-    page(place, about(story, lang), "", Some(&sides::attribute(&story.scenario, &sides)), body)
+    let comparison = sides::of(&story.scenario);
+    let body = story_page::alone(story, &story_page::moments(story, place), &comparison, place);
+    let sides = sides::attribute(&story.scenario, &comparison);
+    page(place, about(story, lang), "", Some(&sides), body)
 }
 
-/// The page for an address that there is not. Its links begin at the site's root, wherever a host
-/// shows it.
+/// The path of a site's URL, with a slash at both ends: `/docs/` for `https://example.com/docs`.
+fn root_path(address: &str) -> String {
+    let host_and_path = address.split_once("://").map_or(address, |(_, rest)| rest);
+    let path = host_and_path.find('/').map_or("", |start| &host_and_path[start..]);
+    format!("{}/", path.trim_end_matches('/'))
+}
+
+/// The 404 page, which lists the stories. A host shows it under any path, so a `<base>` makes its
+/// links relative to the site's root.
 fn missing(stories: &[&Scenario], assets: &Assets, address: Option<&str>) -> String {
-    let root = address.map_or("/".to_owned(), |address| {
-        let path = address.split_once("://").map_or(address, |(_, path)| path);
-        path.find('/').map_or("/", |at| &path[at..]).trim_end_matches('/').to_owned() + "/"
-    });
+    let root = address.map_or("/".to_owned(), root_path);
     let lang = Lang::En;
     let page = html! {
         <html lang={lang.tag()}>
@@ -331,17 +372,19 @@ fn missing(stories: &[&Scenario], assets: &Assets, address: Option<&str>) -> Str
     format!("<!DOCTYPE html>\n{}\n", rendered(page))
 }
 
-/// A whole page around `body`, with its title and what it is about.
+/// Wraps `body` in a complete HTML document. `name` is the page's path in its language's folder,
+/// and selects extra styles and scripts. `sides`, for a story, tells its script which of the two
+/// compared releases each other release behaves like.
 pub(crate) fn page(
     place: Place<'_>,
-    [title, about]: [&str; 2],
+    [title, description]: [&str; 2],
     name: &str,
     sides: Option<&str>,
     body: Html,
 ) -> String {
     let Place { lang, root, .. } = place;
     let title = format!("{} · RegionScope", title.replace('`', ""));
-    let description = about.to_owned();
+    let description = description.to_owned();
     let is_embedded = name.contains("embed/");
     let page = html! {
         <html lang={lang.tag()}>
@@ -393,6 +436,7 @@ pub(crate) fn alternates(name: &str, place: Place<'_>) -> Html {
     Lang::ALL.into_iter().filter_map(link).collect()
 }
 
+/// Renders Yew's `Html` to a string.
 pub fn rendered(html: Html) -> String {
     block_on(figure::render(html))
 }

@@ -1,4 +1,5 @@
-//! The page "Check your cluster" before it has any file, and the files of its examples.
+//! The page "Check your cluster" in its initial state, and the example input files that it offers.
+//! The examples are pd-ctl and SQL output of simulated clusters.
 
 use scenario::{Request, Run, Scenario, library, parse};
 use sim::event::LogFile;
@@ -19,7 +20,8 @@ const TIFLASH_REPLICAS: &str = "SELECT * FROM information_schema.tiflash_replica
 /// How many lines of a log an example has.
 const LOG_LINES: usize = 20;
 
-/// Asks for files.
+/// The page before the visitor has chosen any file: instructions, a drop zone, buttons for the
+/// examples, and common questions. `plan.js` fills in the result.
 pub(crate) fn start(place: Place<'_>) -> Html {
     let Place { lang, root, .. } = place;
     html! {
@@ -66,9 +68,10 @@ pub(crate) fn example() -> String {
     printed(&run, &["pd-ctl store", "pd-ctl region", TIFLASH_REPLICAS])
 }
 
-/// The files of the cluster at the end of tikv#18440, as one text, and the end of a store's log.
+/// The example for tikv#18440: the cluster's files at the end of the incident, as one text, and the
+/// end of store 5's log.
 pub(crate) fn inside_18440() -> [String; 2] {
-    let run = played(library::load("tikv-18440").expect("the library has it"));
+    let run = played(library::load("tikv-18440").expect("the library has this incident"));
     let commands = [
         "pd-ctl store",
         "pd-ctl region",
@@ -80,34 +83,38 @@ pub(crate) fn inside_18440() -> [String; 2] {
     [printed(&run, &commands), tail(&run.worlds()[0].cluster, StoreId(5))]
 }
 
-/// A scenario after its last step, on the release with the bugs.
+/// Plays a scenario to its end on 8.5.2, the release with the bugs.
 fn played(scenario: Scenario) -> Run {
-    let mut run = Run::of_releases(scenario, &[Release::V8_5_2], None).expect("it is sound");
+    let mut run =
+        Run::of_releases(scenario, &[Release::V8_5_2], None).expect("the scenario is valid");
     run.start_all();
     run.finish_script();
     run
 }
 
-/// The answers to these queries, and the names of the tables.
+/// The output of these console queries, followed by the tables' names and IDs as TSV.
 fn printed(run: &Run, commands: &[&str]) -> String {
     let answer = |command: &&str| match parse(command) {
         Ok(Request::Query(query)) => answer::query(&run.worlds()[0].cluster, &query, Lang::En).ok(),
         Ok(Request::Command(_) | Request::Wait(_)) | Err(_) => None,
     };
-    let answers = commands.iter().map(|command| answer(command).expect("it is a query"));
+    let answers = commands.iter().map(|command| answer(command).expect("the command is a query"));
     let mut printed: Vec<String> = answers.collect();
+
     printed.push("TABLE_SCHEMA\tTABLE_NAME\tTIDB_TABLE_ID".to_owned());
     let tables = run.scenario().setup.tables.iter();
-    printed.extend(tables.map(|it| format!("{}\t{}", it.name.replacen('.', "\t", 1), it.id)));
+    printed
+        .extend(tables.map(|table| format!("{}\t{}", table.name.replacen('.', "\t", 1), table.id)));
     printed.join("\n") + "\n"
 }
 
 /// The last lines of a store's log.
 fn tail(cluster: &Cluster, store: StoreId) -> String {
-    let knobs = Release::V8_5_2.knobs();
-    let lines =
-        cluster.events().iter().rev().flat_map(|it| log::lines(it, &knobs).into_iter().rev());
-    let lines = lines.filter(|line| line.file == LogFile::Store(store)).take(LOG_LINES);
-    let lines: Vec<String> = lines.map(|line| format!("{line}\n")).collect();
+    let behaviors = Release::V8_5_2.knobs();
+    // Go backwards, so that only the last events are turned into lines.
+    let events = cluster.events().iter().rev();
+    let newest_first = events.flat_map(|event| log::lines(event, &behaviors).into_iter().rev());
+    let store_lines = newest_first.filter(|line| line.file == LogFile::Store(store));
+    let lines: Vec<String> = store_lines.take(LOG_LINES).map(|line| format!("{line}\n")).collect();
     lines.into_iter().rev().collect()
 }

@@ -1,4 +1,5 @@
-//! The static first screen of the live pages: the tour or the playground at its first moment.
+//! The poster: a static copy of the app's first screen, which a live page shows until the
+//! simulation has loaded. It shows the tour or the playground at its first moment.
 
 use std::rc::Rc;
 
@@ -11,6 +12,7 @@ use scenario::{FIRST_ELECTIONS, Run, Saved, Scenario, library};
 use text::Lang;
 use view::guide::{Allowed, Bar, Cures, Sentence, Suggestion, Verdict};
 use view::picture::{Detail, Focus, Side, Size, compose};
+use view::scene::Scene;
 use view::{ClusterView, Projector};
 use yew::{Html, classes, html};
 
@@ -24,18 +26,33 @@ fn sizes(mode: Mode) -> [(&'static str, Size); 6] {
         Mode::Lab | Mode::Course => [(366, 476), (620, 500), (918, 480), (1000, 600)],
         Mode::Embed => [(296, 480), (676, 520), (940, 400), (1100, 560)],
     };
-    let (tiny, frame) = ((296, 240), (616, 262));
-    let names = ["tiny", "phone", "frame", "tablet", "laptop", "desktop"];
-    let sizes = [tiny, phone, frame, tablet, laptop, desktop];
-    std::array::from_fn(|at| (names[at], Size::new(sizes[at].0, sizes[at].1)))
+    let tiny = (296, 240);
+    let frame = (616, 262);
+    let sizes = [
+        ("tiny", tiny),
+        ("phone", phone),
+        ("frame", frame),
+        ("tablet", tablet),
+        ("laptop", laptop),
+        ("desktop", desktop),
+    ];
+    sizes.map(|(name, (width, height))| (name, Size::new(width, height)))
 }
 
-/// A run that the app opens if the address names none.
+/// The first moment of the run that the app opens if the URL names none.
 pub(crate) struct Poster {
     run: Run,
     view: ClusterView,
-    /// The link of the run, unless the app opens it by itself.
+    /// The run encoded as a link. `None` for the library's runs, which the app finds by itself.
     pub(crate) link: Option<String>,
+}
+
+/// The texts around a poster's scene.
+struct PosterTexts<'a> {
+    headline: &'a str,
+    sentence: String,
+    /// The label of the suggested next action, if there is one.
+    suggestion: Option<String>,
 }
 
 impl Poster {
@@ -56,7 +73,9 @@ impl Poster {
             run.start_next_step();
             run.finish_script();
         }
+        // Let the Regions elect leaders, even if the set-up takes no time.
         run.advance(run.now().max(FIRST_ELECTIONS));
+
         let view = Projector::default().project(&run.worlds()[0].cluster);
         let saved =
             Saved { scenario: scenario.clone(), record: run.record().clone(), looked_at: None };
@@ -68,26 +87,27 @@ impl Poster {
         drawing::export(&self.view, self.run.scenario().title.get(lang), lang)
     }
 
-    /// The content of `#app` on a page.
+    /// The content of `#app` on a live page: the header, the first screen, and the loading status.
     pub(crate) fn html(&self, page: &LivePage<'_>) -> Html {
         let LivePage { mode, name, place, .. } = *page;
         let Place { lang, root, .. } = place;
-        let other = other_language(lang);
+        let other_lang = other_language(lang);
         let (current, translation) = match mode {
-            Mode::Lab => (Section::Lab, format!("{root}{}", Section::Lab.path(other))),
-            Mode::Course => (Section::Course, place.to(other, name)),
+            Mode::Lab => (Section::Lab, format!("{root}{}", Section::Lab.path(other_lang))),
+            Mode::Course => (Section::Course, place.to(other_lang, name)),
             Mode::Playground | Mode::Embed => {
-                let page = place.to(other, name);
-                (Section::Playground, format!("{page}?lang={}", &other.tag()[..2]))
+                let page = place.to(other_lang, name);
+                (Section::Playground, format!("{page}?lang={}", &other_lang.tag()[..2]))
             }
         };
-        let (is_lab, is_embed) = (mode == Mode::Lab, mode == Mode::Embed);
+        let is_lab = mode == Mode::Lab;
+        let is_embed = mode == Mode::Embed;
         html! {
             <div lang={lang.tag()} class={classes!("app", "poster",
                 is_lab.then_some("with-panel"), is_embed.then_some("embedded"))}>
                 if !is_embed {
                     <SiteHeader {lang} {root} {current} {translation}>
-                        // Invisible, to keep the room of the app's controls.
+                        // Invisible placeholders that reserve space for the app's controls.
                         <span class="header-tool full-screen"></span>
                         <span class="header-tool"></span>
                     </SiteHeader>
@@ -106,14 +126,16 @@ impl Poster {
         }
     }
 
+    /// The app's first screen without event handlers: the texts, the scene in every size, and the
+    /// controls.
     fn screen(&self, page: &LivePage<'_>) -> Html {
         let LivePage { mode, place, .. } = *page;
-        let (lang, view, cluster) = (place.lang, &self.view, &self.run.worlds()[0].cluster);
+        let lang = place.lang;
+        let view = &self.view;
         let scenario = self.run.scenario();
-        let warm_up = scenario.warm_up().map(|_| &scenario.steps[0]);
-        let scene = warm_up.and_then(|step| staging::scene_in(scenario, step)).unwrap_or_default();
-        let detail = Detail::of(cluster, view, &scene);
-        let sized = |(name, size): (&'static str, Size)| {
+        let scene = self.first_scene();
+        let detail = Detail::of(&self.run.worlds()[0].cluster, view, &scene);
+        let scene_in_size = |(name, size): (&'static str, Size)| {
             let side = Side { cluster: 0, view, detail: &detail, heading: None };
             let picture = compose(&[side], &scene, &Focus::default(), size);
             html! {
@@ -123,33 +145,17 @@ impl Poster {
             }
         };
 
-        // The tour has its words in its file. Free play has those of the narrator.
-        let (headline, sentence, label) = if scenario.is_tour() {
-            let first_step = &scenario.steps[0];
-            let next = scenario.steps[1].act.as_ref().map(|act| act.get(lang).to_owned());
-            (first_step.title.get(lang), staging::sentence(first_step.looks.iter(), lang), next)
-        } else {
-            let sentence =
-                Sentence::of(view, &Verdict::of(view), cluster.events(), scene.region(), lang).text;
-            let cures = [Cures::of(cluster, view)];
-            let label = match Suggestion::of(&[view], &cures, Allowed::ALL, false, &[], lang) {
-                Suggestion::Do(choice) => Some(choice.label),
-                Suggestion::Watch | Suggestion::StartOver => None,
-            };
-            if warm_up.is_some() {
-                (lang.text("guide-intro"), sentence, label)
-            } else {
-                // Only the app knows whether the next action is a step of the scenario.
-                (scenario.title.get(lang), sentence, None)
-            }
-        };
-        let suggested = label.map(|label| Suggested { label, is_waiting: false });
-        let release = |release: sim::Release| {
+        let PosterTexts { headline, sentence, suggestion } = self.texts(&scene, lang);
+        let suggested = suggestion.map(|label| Suggested { label, is_waiting: false });
+        let release_chip = |release: sim::Release| {
             html! { <span class="release-choice"><span>{ release.name() }</span></span> }
         };
-        let releases = scenario.releases.into_iter().map(release);
+        let releases = scenario.releases.into_iter().map(release_chip);
         let buttons = Bar::of(&[view], Allowed::ALL).buttons;
+        // The tour begins with only its suggested action: no other buttons, and no releases.
         let is_folded = scenario.is_tour() && mode == Mode::Playground;
+        let shown_buttons = if is_folded { None } else { Some(&buttons[..]) };
+
         screen::screen(Screen {
             headline: html! { <h1>{ headline }</h1> },
             sentence: html! { <p>{ terms::with_code(&sentence) }</p> },
@@ -159,21 +165,55 @@ impl Poster {
                     { distance_switch(scene.distance, lang, None) }
                 </>
             },
-            scene: sizes(mode).into_iter().map(sized).collect(),
+            scene: sizes(mode).into_iter().map(scene_in_size).collect(),
             tour: html! {
                 if scenario.is_tour() { { tour_progress(0, scenario.steps.len(), lang) } }
             },
-            actions: action_bar(
-                suggested.as_ref(),
-                (!is_folded).then_some(&buttons[..]),
-                lang,
-                None,
-            ),
+            actions: action_bar(suggested.as_ref(), shown_buttons, lang, None),
             links: links(page),
             time: status(mode, place),
             releases: if is_folded { Html::default() } else { releases.collect() },
             ..Screen::default()
         })
+    }
+
+    /// The scene of the scenario's warm-up, which is its first step, or else the default scene.
+    fn first_scene(&self) -> Scene {
+        let scenario = self.run.scenario();
+        if scenario.warm_up().is_none() {
+            return Scene::default();
+        }
+        staging::scene_in(scenario, &scenario.steps[0]).unwrap_or_default()
+    }
+
+    /// The tour's texts come from its scenario file. Other runs get the texts that the app
+    /// generates from the cluster's state.
+    fn texts(&self, scene: &Scene, lang: Lang) -> PosterTexts<'_> {
+        let scenario = self.run.scenario();
+        if scenario.is_tour() {
+            let first_step = &scenario.steps[0];
+            return PosterTexts {
+                headline: first_step.title.get(lang),
+                sentence: staging::sentence(first_step.looks.iter(), lang),
+                suggestion: scenario.steps[1].act.as_ref().map(|act| act.get(lang).to_owned()),
+            };
+        }
+
+        let view = &self.view;
+        let cluster = &self.run.worlds()[0].cluster;
+        let sentence =
+            Sentence::of(view, &Verdict::of(view), cluster.events(), scene.region(), lang).text;
+        if scenario.warm_up().is_none() {
+            // Only the app knows whether the next action is a step of the scenario.
+            return PosterTexts { headline: scenario.title.get(lang), sentence, suggestion: None };
+        }
+
+        let cures = [Cures::of(cluster, view)];
+        let suggestion = match Suggestion::of(&[view], &cures, Allowed::ALL, false, &[], lang) {
+            Suggestion::Do(action) => Some(action.label),
+            Suggestion::Watch | Suggestion::StartOver => None,
+        };
+        PosterTexts { headline: lang.text("guide-intro"), sentence, suggestion }
     }
 }
 
@@ -188,7 +228,8 @@ fn links(page: &LivePage<'_>) -> Html {
     }
 }
 
-/// Says that the simulation is loading, or offers to load it.
+/// The loading status. An embedded page loads on request, so it has a start button and, at first,
+/// no message. Without JavaScript, a link leads to the incidents.
 fn status(mode: Mode, place: Place<'_>) -> Html {
     let lang = place.lang;
     let starting = lang.text("poster-starting");
@@ -199,7 +240,7 @@ fn status(mode: Mode, place: Place<'_>) -> Html {
             }
             <p class="poster-status" role="status" data-starting={starting}
                 data-kept={lang.text("poster-kept")}>
-                { for (mode != Mode::Embed).then_some(starting) }
+                if mode != Mode::Embed { { starting } }
             </p>
             <noscript>
                 <a href={format!("{}{}", place.root, Section::Incidents.path(lang))}>

@@ -1,10 +1,11 @@
-//! What operators ask before an unsafe recovery, below the page's form.
+//! The common questions about unsafe recovery, shown below the form of "Check your cluster".
 
 use text::Lang;
 use yew::{Html, html};
 
 use figure::terms;
 
+/// The text keys of a question and its answer, and the source that backs the answer.
 struct Question {
     asked: &'static str,
     answer: &'static str,
@@ -12,9 +13,9 @@ struct Question {
 }
 
 enum Source {
-    /// A page of TiDB's documentation, which is there in both languages.
+    /// A page of TiDB's documentation, which exists in both languages.
     Docs(&'static str),
-    /// A file of PD, at the release that was read.
+    /// A source file of PD 8.5.7.
     Pd(&'static str),
 }
 
@@ -72,6 +73,7 @@ const QUESTIONS: [Question; 10] = [
 ];
 
 impl Source {
+    /// The link to this source. Documentation opens in the reader's language.
     fn link(&self, lang: Lang) -> Html {
         let (name, address) = match self {
             Source::Docs(page) => {
@@ -86,7 +88,7 @@ impl Source {
     }
 }
 
-/// All questions; each opens to its answer.
+/// The section with all questions. Each expands to show its answer.
 pub(super) fn questions(lang: Lang) -> Html {
     html! {
         <section class="questions">

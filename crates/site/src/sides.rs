@@ -1,8 +1,9 @@
-//! How a story ends in every release, and which of its two releases another one behaves like.
+//! How a story ends in every release, and which side each release is on. The sides are the two
+//! releases that the story compares, usually one with a bug and one with its fix.
 //!
-//! Version numbers cannot tell: fixes are backported and reverted, and a release can be older than
-//! the bug. So the story is played in every release. For the library that takes too long for each
-//! build, and the results are kept in `sides.txt`.
+//! Version numbers cannot decide this: fixes are backported and reverted, and a release can be
+//! older than the bug. So the story is played in every release. That is too slow to repeat for the
+//! whole library in each build, so the results are cached in `sides.txt`.
 
 #![warn(clippy::wildcard_enum_match_arm, reason = "the results are saved")]
 
@@ -30,21 +31,24 @@ pub fn table() -> String {
         let id = scenario.id.clone();
         format!("\n# {id}\n{}", Comparison::of(&Rerun::of(Saved::opening(scenario)), &OneCore))
     };
+    // One thread per incident.
     let entries: String = thread::scope(|scope| {
         let incidents = library::ids().filter_map(library::load);
-        let threads = Vec::from_iter(incidents.map(|it| scope.spawn(move || entry(it))));
+        let threads =
+            Vec::from_iter(incidents.map(|scenario| scope.spawn(move || entry(scenario))));
         threads.into_iter().map(|thread| thread.join().expect("it does not panic")).collect()
     });
     format!("# Generated: cargo run -p regionscope-site -- --sides\n{entries}")
 }
 
-/// Simulates the first act of the tour, for [`Comparison::of_first_act`].
+/// Simulates the first act of the tour, for [`Comparison::for_first_act`].
 pub fn first_act() -> Comparison {
     let act = library::tour().next().and_then(library::load).expect("the tour has an act");
     Comparison::of(&Rerun::of_story(&act), &OneCore)
 }
 
-/// The comparison of a story. One of a single release has none, which has no groups.
+/// A story's outcome in every release, from `sides.txt` if the story is the library's. Empty for a
+/// story that has only one release.
 pub(crate) fn of(scenario: &Scenario) -> Comparison {
     if let Some(recorded) = recorded(&scenario.id)
         && library::has(scenario)
@@ -57,46 +61,59 @@ pub(crate) fn of(scenario: &Scenario) -> Comparison {
     Comparison::of(&Rerun::of_story(scenario), &OneCore)
 }
 
-/// Whether a release agrees with the second of a story's two wherever those differ.
+/// Whether `other` behaves like the story's second release, in every fact of the outcome in which
+/// the story's two releases differ. False if they do not differ, or if an outcome is unknown.
 pub fn is_like_second(
     comparison: &Comparison,
     [first, second]: [Release; 2],
     other: Release,
 ) -> bool {
+    if other == second {
+        return true;
+    }
     let facts = |release| comparison.group(release).and_then(|group| group.outcome.facts());
-    let (Some(of_first), Some(of_second), Some(own)) = (facts(first), facts(second), facts(other))
+    let (Some(first_facts), Some(second_facts), Some(other_facts)) =
+        (facts(first), facts(second), facts(other))
     else {
-        return other == second;
+        return false;
     };
-    let mut differing = of_first.difference(of_second).chain(of_second.difference(of_first));
-    other == second
-        || of_first != of_second && differing.all(|it| own.contains(it) == of_second.contains(it))
+    if first_facts == second_facts {
+        return false;
+    }
+    let mut differing =
+        first_facts.difference(second_facts).chain(second_facts.difference(first_facts));
+    differing.all(|fact| other_facts.contains(fact) == second_facts.contains(fact))
 }
 
-/// JSON for the page's script: for each name of a release, the index of the side to show first or
-/// `null`. A line such as `8.5` stands for its newest patch release.
+/// The JSON for `data-sides`: for each release name, the index (0 or 1) of the side that the page
+/// shows first, or `null` for neither. A series such as `8.5` stands for its newest patch release.
 pub(crate) fn attribute(scenario: &Scenario, comparison: &Comparison) -> String {
     let mut indexes = BTreeMap::new();
     let question = comparison.question(scenario);
     for release in Release::ALL {
         let pair = scenario.releases.pair();
         let index = u8::from(pair.is_some_and(|pair| is_like_second(comparison, pair, release)));
-        // A fix that was taken back ends this run well, but is like neither side.
+        // A release whose fix was reverted ends this run well, but is like neither side.
         let index = if question.answer(release) == Answer::TakenBack { None } else { Some(index) };
         indexes.extend(names(release).into_iter().map(|name| (name, index)));
     }
     json!(indexes).to_string()
 }
 
-/// The name of a release, of the patch releases that behave like it, and of its line.
+/// The names that select a release: its own, those of the following patch releases that behave the
+/// same, and that of its series, such as `8.5`.
 fn names(release: Release) -> Vec<String> {
-    let parts = release.name().rsplit_once('.').filter(|_| !release.name().contains('-'));
-    let Some((line, Ok(patch))) = parts.map(|(line, patch)| (line, patch.parse::<u32>())) else {
-        return vec![release.name().to_owned()];
-    };
-    let is_alike = |name: &String| Release::closest(name) == Some((release, Likeness::Same));
-    let patches = (patch..).map(|patch| format!("{line}.{patch}")).take_while(is_alike);
-    patches.chain([line.to_owned()]).collect()
+    let name = release.name();
+    if !name.contains('-')
+        && let Some((series, first_patch)) = name.rsplit_once('.')
+        && let Ok(first_patch) = first_patch.parse::<u32>()
+    {
+        let is_alike = |name: &String| Release::closest(name) == Some((release, Likeness::Same));
+        let patches = (first_patch..).map(|patch| format!("{series}.{patch}")).take_while(is_alike);
+        return patches.chain([series.to_owned()]).collect();
+    }
+    // A name such as that of a pre-release belongs to no series.
+    vec![name.to_owned()]
 }
 
 #[cfg(test)]

@@ -15,20 +15,22 @@ use crate::{Bundle, pages};
 
 const UNPACK_JS: &str = include_str!("../assets/unpack-lab.js");
 
-/// The start of the element that holds the lab. Every release has written it.
+/// The start tag of the element that holds the lab. It is the same in every version of RegionScope,
+/// so it also identifies their single files.
 const PACKED_LAB: &str = r#"<script type="text/plain" id="packed-lab">"#;
 
-/// The level of compression, of 10.
+/// The zlib compression level, on a scale up to 10.
 const LEVEL: u8 = 7;
 
-/// Makes the single file of a story.
+/// Builds a story's single file: its page with inline styles and scripts, and the compressed lab.
 ///
 /// # Errors
 /// If the bundle is incomplete.
 pub fn single_file(story: &Story, lang: Lang, bundle: &Bundle) -> Result<String> {
     let assets = Assets::of(bundle)?;
     let hash = |inline: &str| format!("'sha256-{}'", STANDARD.encode(Sha256::digest(inline)));
-    // The unpacked lab inherits this policy, and loads its files from `data:` addresses.
+    // The policy allows inline code by its hash. The unpacked lab inherits the policy, and loads
+    // its files from `data:` URLs.
     let policy = format!(
         "default-src 'none'; script-src {} {} data: 'wasm-unsafe-eval'; style-src {} data:; \
          img-src data: blob:; connect-src data:; worker-src data:; frame-src 'self' file:; \
@@ -37,6 +39,7 @@ pub fn single_file(story: &Story, lang: Lang, bundle: &Bundle) -> Result<String>
         hash(FIGURE_JS),
         hash(FIGURE_CSS),
     );
+
     let head = format!(
         "<meta http-equiv=\"Content-Security-Policy\" content=\"{policy}\">\
          <style>{FIGURE_CSS}</style></head>"
@@ -55,11 +58,12 @@ pub fn is_single_file(content: &[u8]) -> bool {
     String::from_utf8_lossy(content).contains(PACKED_LAB)
 }
 
-/// The lab's files as JSON, each compressed and after those that it needs. The page is the last.
+/// The lab's files as a JSON array of paths and compressed contents. Each file comes after those
+/// that it depends on, and the page is last.
 fn packed_lab(assets: &Assets) -> String {
-    let page = &assets.0[LAB_PAGE];
-    let mut files: Vec<_> = page.needs.iter().map(|name| &assets.0[name]).collect();
-    // `needs` is transitive, so a file needs more than any file that it refers to.
+    let page = &assets.by_name[LAB_PAGE];
+    let mut files: Vec<_> = page.needs.iter().map(|name| &assets.by_name[name]).collect();
+    // Dependencies are transitive, so sorting by their number puts every file after its own.
     files.sort_by_key(|asset| asset.needs.len());
     let packed = files.into_iter().chain([page]).map(|asset| {
         [asset.path.clone(), STANDARD.encode(compress_to_vec_zlib(&asset.content, LEVEL))]

@@ -1,11 +1,14 @@
-//! The content of a story's page: its steps and its ending.
+//! The content of a story's page: its steps, its outcome in every release, and its ending.
+//!
+//! A story is a played scenario. `moments` are its steps, already rendered as HTML, and
+//! `comparison` is its outcome in every release.
 
 mod ending;
 mod steps;
 
 use explore::Comparison;
 use figure::release_chart::{ReleaseChart, ReleaseClick};
-use scenario::Saved;
+use scenario::{ClusterConfig, Saved};
 use sim::Release;
 use yew::{Html, html};
 
@@ -16,57 +19,69 @@ use figure::{Story, terms};
 pub(crate) use steps::moments;
 use steps::steps;
 
-/// The page of an incident.
+/// The `main` element of a story's own page.
 pub(crate) fn whole(
     story: &Story,
     moments: &[Html],
-    releases: &Comparison,
+    comparison: &Comparison,
     place: Place<'_>,
 ) -> Html {
     html! {
-        <main>{ steps(story, moments, releases, place) }{ every_release(story, releases, place) }
+        <main>
+            { steps(story, moments, comparison, place) }
+            { every_release(story, comparison, place) }
             { ending(story, place) }
-            { crate::embedding::section(story, place) }</main>
+            { crate::embedding::section(story, place) }
+        </main>
     }
 }
 
-/// A story without the site around it, for a frame or the single file.
+/// The `main` element for an iframe or a single file. A single file cannot link to the manual's
+/// glossary, so it lists the terms itself.
 pub(crate) fn alone(
     story: &Story,
     moments: &[Html],
-    releases: &Comparison,
+    comparison: &Comparison,
     place: Place<'_>,
 ) -> Html {
-    let explained = terms::explained().map(|(entry, _)| entry).collect();
+    let glossary_entries = terms::explained().map(|(entry, _)| entry).collect();
     html! {
         <main>
-            { steps(story, moments, releases, place) }{ ending(story, place) }
+            { steps(story, moments, comparison, place) }{ ending(story, place) }
             if !place.has_site {
                 <section>
                     <h2>{ place.lang.text("glossary") }</h2>
-                    { glossary::list(explained, place.lang) }
+                    { glossary::list(glossary_entries, place.lang) }
                 </section>
             }
         </main>
     }
 }
 
-/// The story's question. A release leads to the story's end in the lab, beside its first release.
+/// The chart of the story's outcome in every release. Each release links to the lab, which shows
+/// the end of the story in that release next to the story's first release.
 fn every_release(story: &Story, comparison: &Comparison, place: Place<'_>) -> Html {
     if comparison.groups.is_empty() {
         return Html::default();
     }
-    let (lang, first) = (place.lang, story.releases[0]);
-    let mut ending = Saved::opening(story.scenario.clone());
-    ending.record.begin_all(&story.scenario);
-    ending.record.until = story.moments.last().map_or(ending.record.until, |moment| moment.at);
+    let lang = place.lang;
+
+    let mut finished_run = Saved::opening(story.scenario.clone());
+    finished_run.record.begin_all(&story.scenario);
+    if let Some(last_moment) = story.moments.last() {
+        finished_run.record.until = last_moment.at;
+    }
     let address = |release: Release| {
-        let mut saved = ending.clone();
-        saved.record.worlds = [first, release].map(|it| (Some(it), it.knobs())).into();
+        let mut saved = finished_run.clone();
+        let releases = [story.releases[0], release];
+        saved.record.worlds = releases.map(ClusterConfig::from_release).into();
+        // The first release is not compared with itself.
         saved.record.worlds.dedup();
         Some(place.lab_at(&saved.query()?))
     };
-    let addresses = Release::ALL.into_iter().filter_map(|it| Some((it, address(it)?)));
+    let addresses =
+        Release::ALL.into_iter().filter_map(|release| Some((release, address(release)?)));
+
     let chart = ReleaseChart {
         on_click: ReleaseClick::Link(addresses.collect()),
         root: place.has_library.then_some(place.root),

@@ -1,4 +1,4 @@
-//! The texts of the screen, in one folder per language and one file per subject.
+//! The user interface's texts, in one folder per language and one file per subject.
 //!
 //! The files are in the format of [Project Fluent](https://projectfluent.org), which translators'
 //! editors read. The code names a text by its key: [`Lang::text`] for one without placeholders,
@@ -8,8 +8,8 @@
 //! Write as TiDB's documentation does: short active sentences, sentence case, no full stop after a
 //! single sentence, and "…" on a control that asks for more. TiKV's terms stay as they are.
 //!
-//! Of Fluent's syntax this reads what the files use: a message a line, `{ $placeholder }`, and
-//! selections such as
+//! This crate parses only the part of Fluent's syntax that the files use: one message per line,
+//! `{ $placeholder }`, and selections such as
 //! ```text
 //! regions = { $count ->
 //!     [one] { $count } region
@@ -27,6 +27,7 @@ use std::sync::OnceLock;
 pub use brief::{list, roughly};
 pub use encoding::Encoding;
 
+/// The Fluent files of one language, joined into one string at compile time.
 macro_rules! files_in {
     ($folder:literal) => {
         concat!(
@@ -55,13 +56,14 @@ macro_rules! files_in {
 
 const ENGLISH: &str = files_in!("en");
 
-/// A wasm module that does not name this is linked without it; see [`provide_chinese`].
+/// The Chinese texts. A wasm module that does not use this constant is linked without them, and
+/// gets them at run time through [`provide_chinese`].
 pub const CHINESE: &str = files_in!("zh-CN");
 
 static EN: OnceLock<Texts> = OnceLock::new();
 static ZH: OnceLock<Texts> = OnceLock::new();
 
-/// Gives a wasm module the content of [`CHINESE`]. Until then, it says everything in English.
+/// Gives a wasm module the content of [`CHINESE`]. Until then, its texts are all in English.
 pub fn provide_chinese(source: &'static str) {
     ZH.get_or_init(|| Texts::read(source));
 }
@@ -86,7 +88,7 @@ impl Lang {
         }
     }
 
-    /// What the language calls itself.
+    /// The language's name in that language.
     pub const fn own_name(self) -> &'static str {
         match self {
             Lang::En => "English",
@@ -94,12 +96,12 @@ impl Lang {
         }
     }
 
-    /// The language that a tag such as `zh-Hans-CN` asks for; English for any other than Chinese.
+    /// The language for a tag such as `zh-Hans-CN`. Every language but Chinese gets English.
     pub fn from_tag(tag: &str) -> Lang {
         if tag.to_ascii_lowercase().starts_with("zh") { Lang::Zh } else { Lang::En }
     }
 
-    /// The items of a list, one after the other.
+    /// Joins items with the language's list separator.
     pub fn list(self, items: &[String]) -> String {
         items.join(match self {
             Lang::En => ", ",
@@ -115,7 +117,7 @@ impl Lang {
         }
     }
 
-    /// The text of a key that has no placeholders. A key that the file lacks is shown itself.
+    /// The text of a key that has no placeholders. For an unknown key, the key itself.
     pub fn text(self, key: &'static str) -> &'static str {
         self.texts().get(key).unwrap_or(key)
     }
@@ -125,6 +127,8 @@ impl Lang {
         pattern::format(self.text(key), arguments)
     }
 
+    /// The language's messages, parsed on first use. In wasm, Chinese falls back to English until
+    /// [`provide_chinese`] has been called.
     fn texts(self) -> &'static Texts {
         let english = || EN.get_or_init(|| Texts::read(ENGLISH));
         match self {
@@ -147,7 +151,7 @@ macro_rules! text {
     (@value $name:ident = $value:expr) => { $value };
 }
 
-/// What a language's file says: each key with its pattern, by key.
+/// A language's messages, as (key, pattern) pairs sorted by key.
 struct Texts {
     entries: Vec<(&'static str, &'static str)>,
 }
@@ -160,35 +164,40 @@ impl Texts {
     }
 
     fn get(&self, key: &str) -> Option<&'static str> {
-        let at = self.entries.binary_search_by_key(&key, |(key, _)| key).ok()?;
-        Some(self.entries[at].1)
+        let index = self.entries.binary_search_by_key(&key, |(key, _)| key).ok()?;
+        let (_, pattern) = self.entries[index];
+        Some(pattern)
     }
 }
 
-/// The messages of a file. One begins at a line's first character; indented lines, and the `}` that
-/// ends a selection, belong to the message before them.
+/// The (key, pattern) pairs of a Fluent file. Skips comments and empty lines.
 fn messages(file: &str) -> impl Iterator<Item = (&str, &str)> {
     let mut rest = file;
     std::iter::from_fn(move || {
         while !rest.is_empty() {
-            let continues = |line: &str| line.starts_with([' ', '}']);
-            let mut end = 0;
-            for line in rest.split_inclusive('\n') {
-                if end != 0 && !continues(line) {
-                    break;
-                }
-                end += line.len();
-            }
-            let (message, after) = rest.split_at(end);
+            let (entry, after) = rest.split_at(first_entry_len(rest));
             rest = after;
-            if let Some((key, pattern)) = message.split_once('=')
-                && !message.starts_with('#')
-            {
+            let is_comment = entry.starts_with('#');
+            if !is_comment && let Some((key, pattern)) = entry.split_once('=') {
                 return Some((key.trim(), pattern.trim()));
             }
         }
         None
     })
+}
+
+/// The length in bytes of the first line of `text` and the lines that continue it: indented ones,
+/// and the `}` that ends a selection.
+fn first_entry_len(text: &str) -> usize {
+    let mut len = 0;
+    for line in text.split_inclusive('\n') {
+        let is_first_line = len == 0;
+        if !is_first_line && !line.starts_with([' ', '}']) {
+            break;
+        }
+        len += line.len();
+    }
+    len
 }
 
 #[cfg(test)]

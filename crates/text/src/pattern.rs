@@ -1,23 +1,25 @@
-//! Fills in a pattern: text, placeholders and selections.
+//! Fills in a Fluent pattern. A pattern is text with placeables in braces: either a placeholder,
+//! `{ $name }`, or a selection among variants, `{ $name -> [key] text … }`.
 
 use std::fmt::Display;
 
-/// What stands in a pattern for each placeholder's name.
+/// The value for each placeholder's name.
 type Arguments<'a> = [(&'a str, &'a dyn Display)];
 
 /// The pattern with its placeholders replaced and its selections decided. A placeholder without an
-/// argument stays as it is: the tests find it.
+/// argument is printed as its `$name`, so that tests notice it.
 pub(crate) fn format(pattern: &str, arguments: &Arguments<'_>) -> String {
     let mut out = String::with_capacity(pattern.len());
     let mut rest = pattern;
     while let Some(start) = rest.find('{') {
         out.push_str(&rest[..start]);
-        let end = end_of_placeable(&rest[start..]);
-        let placeable = rest[start..start + end].trim_matches(['{', '}']).trim();
-        rest = &rest[start + end..];
+        let len = end_of_placeable(&rest[start..]);
+        let placeable = rest[start..start + len].trim_matches(['{', '}']).trim();
+        rest = &rest[start + len..];
         match placeable.split_once("->") {
             Some((name, variants)) => {
                 let value = argument(name, arguments);
+                // The chosen variant may contain placeables of its own.
                 out.push_str(&format(select(variants, &value), arguments));
             }
             None => out.push_str(&argument(placeable, arguments)),
@@ -27,13 +29,13 @@ pub(crate) fn format(pattern: &str, arguments: &Arguments<'_>) -> String {
     out
 }
 
-/// Where the placeable ends with which `text` begins: behind the brace that closes it.
+/// The length of the placeable at the start of `text`, including its closing brace.
 fn end_of_placeable(text: &str) -> usize {
     let mut depth = 0;
-    for (at, byte) in text.bytes().enumerate() {
+    for (index, byte) in text.bytes().enumerate() {
         match byte {
             b'{' => depth += 1,
-            b'}' if depth == 1 => return at + 1,
+            b'}' if depth == 1 => return index + 1,
             b'}' => depth -= 1,
             _ => {}
         }
@@ -41,14 +43,15 @@ fn end_of_placeable(text: &str) -> usize {
     text.len()
 }
 
+/// The value for a `$name`, or the placeholder itself if there is no such argument.
 fn argument(placeholder: &str, arguments: &Arguments<'_>) -> String {
     let name = placeholder.trim().trim_start_matches('$');
-    let found = arguments.iter().find(|(known, _)| *known == name);
-    found.map_or_else(|| placeholder.to_owned(), |(_, value)| value.to_string())
+    let argument = arguments.iter().find(|(argument_name, _)| *argument_name == name);
+    argument.map_or_else(|| placeholder.to_owned(), |(_, value)| value.to_string())
 }
 
-/// The variant for this value: the one of its name, `[one]` for 1, or else the default with the
-/// `*`.
+/// The text of the variant, among lines of `[key] text`, whose key is `value`. The value 1 has the
+/// key `one`. Without a match, the default variant, which is marked with `*`.
 fn select<'a>(variants: &'a str, value: &str) -> &'a str {
     let name = if value == "1" { "one" } else { value };
     let mut default = "";

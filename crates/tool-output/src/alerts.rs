@@ -1,4 +1,5 @@
-//! The active alerts in words, for the page and for the query `alerts`.
+//! Describes the active Prometheus alerts, for the page and for the console's `alerts` query.
+//! An alert is pending until its condition has held long enough, and then fires.
 
 use std::fmt::Write as _;
 
@@ -11,9 +12,9 @@ const MOST_NODES: usize = 6;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Alerts {
-    /// The rules that fire, gravest first.
+    /// The rules that fire, most severe first.
     pub firing: Vec<AlertGroup>,
-    /// Sentences that follow them: that none fires, and which are pending.
+    /// Closing sentences: that no alert fires, and which alerts are pending.
     pub notes: Vec<String>,
 }
 
@@ -21,30 +22,34 @@ pub struct Alerts {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AlertGroup {
     pub rule: AlertRule,
-    /// Its nodes and values, and since when.
+    /// The affected nodes, their values, and the time at which the first alert began.
     pub facts: String,
     /// The rule's subject, and where to look next.
     pub meaning: &'static str,
 }
 
 impl Alerts {
-    /// Groups the alerts of a sample. Without a sample, nothing is known of them.
+    /// Groups the active alerts by rule. `active` is `None` if monitoring has no sample.
     pub fn of(active: Option<&[Alert]>, lang: Lang) -> Alerts {
         let Some(active) = active else {
             let notes = vec![lang.text("alerts-unknown").to_owned()];
             return Alerts { firing: Vec::new(), notes };
         };
-        let (mut firing, mut pending, mut notes) = (Vec::new(), Vec::new(), Vec::new());
-        for of_rule in active.chunk_by(|a, b| a.rule == b.rule) {
-            let rule = of_rule[0].rule;
-            let fired: Vec<&Alert> = of_rule.iter().filter(|alert| alert.is_firing).collect();
+
+        let mut firing = Vec::new();
+        let mut pending = Vec::new();
+        for rule_alerts in active.chunk_by(|a, b| a.rule == b.rule) {
+            let rule = rule_alerts[0].rule;
+            let fired: Vec<&Alert> = rule_alerts.iter().filter(|alert| alert.is_firing).collect();
             if fired.is_empty() {
                 pending.push(rule.name().to_owned());
             } else {
-                let (facts, meaning) = (facts(&fired, lang), meaning(rule, lang));
-                firing.push(AlertGroup { rule, facts, meaning });
+                let facts = facts(&fired, lang);
+                firing.push(AlertGroup { rule, facts, meaning: meaning(rule, lang) });
             }
         }
+
+        let mut notes = Vec::new();
         if firing.is_empty() {
             notes.push(lang.text("alerts-none").to_owned());
         }
@@ -65,22 +70,24 @@ impl Alerts {
     }
 }
 
-/// `tikv-4:20160 (1.21 s) · since 10:05:15`.
+/// Lists the nodes and values of one rule's alerts: `tikv-4:20160 (1.21 s) · since 10:05:15`.
 fn facts(alerts: &[&Alert], lang: Lang) -> String {
-    let one = |alert: &&Alert| match &alert.instance {
+    let describe = |alert: &&Alert| match &alert.instance {
         Some(node) if alert.reading == Reading::Failed => node.clone(),
         Some(node) => format!("{node} ({})", with_unit(alert.reading)),
         None => format!("{} {}", lang.text("alerts-value"), with_unit(alert.reading)),
     };
-    let mut nodes: Vec<String> = alerts.iter().take(MOST_NODES).map(one).collect();
+    let mut nodes: Vec<String> = alerts.iter().take(MOST_NODES).map(describe).collect();
     if MOST_NODES < alerts.len() {
         nodes.push(text!(lang, "monitoring-more", more = alerts.len() - MOST_NODES));
     }
+
     let since = alerts.iter().map(|alert| alert.since).min().unwrap_or_default();
-    let time = WallClock::at(since).time()[..8].to_owned();
+    let time = WallClock::at(since).time()[.."HH:MM:SS".len()].to_owned();
     text!(lang, "alerts-facts", nodes = lang.list(&nodes), time)
 }
 
+/// Explains what a rule is about, and where to look next.
 fn meaning(rule: AlertRule, lang: Lang) -> &'static str {
     lang.text(match rule {
         AlertRule::TikvIsDown | AlertRule::TiflashIsDown => "alert-store-is-down",

@@ -1,8 +1,11 @@
-//! The logs of TiKV, PD and TiDB: the lines that they print of each event.
+//! The logs of TiKV, PD and TiDB: the lines that they print for each simulated event.
+//!
+//! Start at [`lines()`], which turns an event into [`LogLine`]s. [`FoldedLog`] groups repeated
+//! lines.
 //!
 //! Messages, fields and their order are the real ones as far as they are known. Line numbers are
-//! those of one release and differ in others. Where the real program prints nothing, neither does
-//! this one.
+//! those of one release and differ in others. Events that the real program does not log have no
+//! lines here either.
 
 mod folded;
 mod connections;
@@ -47,17 +50,17 @@ pub struct LogLine {
     pub at: Millis,
     pub file: LogFile,
     pub level: Level,
-    /// File and line of the code that prints it.
+    /// The file and line in the real program that prints this line.
     pub source: &'static str,
     pub message: String,
-    /// Its fields in order.
+    /// Names and values, in printing order.
     pub fields: Vec<(&'static str, String)>,
-    /// How far the clock of the program that prints it is off, in milliseconds.
+    /// The clock skew of the process that prints the line, in milliseconds.
     pub clock_off_ms: i64,
 }
 
 impl LogLine {
-    /// The line with the time by the clock of its store.
+    /// Applies the clock skew of the store that prints the line, if a store does.
     #[must_use]
     pub fn by_clock_of(mut self, cluster: &Cluster) -> LogLine {
         if let LogFile::Store(store) = self.file {
@@ -94,11 +97,12 @@ impl fmt::Display for LogLine {
     }
 }
 
-/// How many lines an event leaves. Cheaper than [`lines()`] for the event that repeats most.
-pub fn count(event: &Event, knobs: &Knobs) -> u64 {
-    match connections::resolve_lines(event, knobs) {
+/// The number of log lines of an event. For failed resolves, the most frequent event, this avoids
+/// building the lines.
+pub fn count(event: &Event, behaviors: &Knobs) -> u64 {
+    match connections::resolve_lines(event, behaviors) {
         Some(count) => count,
-        None => lines(event, knobs).len() as u64,
+        None => lines(event, behaviors).len() as u64,
     }
 }
 
@@ -111,6 +115,7 @@ fn push_value(out: &mut String, value: &str) {
         out.push_str(value);
         return;
     }
+
     out.push('"');
     for character in value.chars() {
         match character {
@@ -126,7 +131,7 @@ fn push_value(out: &mut String, value: &str) {
 /// The names and values of a line's fields.
 type Fields<'a> = &'a [(&'static str, &'a dyn Display)];
 
-/// Makes the lines of one event.
+/// Builds log lines with a given time, for a given log file.
 #[derive(Clone, Copy)]
 struct Printer {
     at: Millis,
@@ -134,6 +139,11 @@ struct Printer {
 }
 
 impl Printer {
+    fn new(event: &Event, file: LogFile) -> Printer {
+        Printer { at: event.at, file }
+    }
+
+    /// A log line. `source` is the file and line that print it in the real program.
     fn line(
         self,
         level: Level,
@@ -142,8 +152,8 @@ impl Printer {
         fields: Fields<'_>,
     ) -> LogLine {
         let fields = fields.iter().map(|(name, value)| (*name, value.to_string())).collect();
-        let (at, file, message) = (self.at, self.file, message.into());
-        LogLine { at, file, level, source, message, fields, clock_off_ms: 0 }
+        let Printer { at, file } = self;
+        LogLine { at, file, level, source, message: message.into(), fields, clock_off_ms: 0 }
     }
 
     fn info(self, source: &'static str, message: impl Into<String>, fields: Fields<'_>) -> LogLine {

@@ -1,5 +1,5 @@
-//! `metrics`: what a store's process counts of its resolves and dropped messages, in the text form
-//! that Prometheus reads. TiKV: `src/server/metrics.rs`.
+//! The `metrics` query: a store's counters of address resolves and dropped messages, in
+//! Prometheus's text format. TiKV: `src/server/metrics.rs`.
 
 use std::fmt::Write as _;
 
@@ -9,20 +9,22 @@ use text::Lang;
 
 use crate::answer::refused;
 
-/// The counters of one store, or of every store that runs.
+/// The counters of `only_store`, or else of every running store.
 ///
 /// # Errors
-/// There is no such store, or nobody answers there.
-pub fn text(cluster: &Cluster, of: Option<StoreId>, lang: Lang) -> Result<String, String> {
-    if let Some(id) = of {
+/// The requested store does not exist or is not running.
+pub fn text(cluster: &Cluster, only_store: Option<StoreId>, lang: Lang) -> Result<String, String> {
+    if let Some(id) = only_store {
         let refuse = |refusal| refused(cluster, &refusal, lang);
         let store = cluster.store(id).ok_or_else(|| refuse(Refusal::UnknownStore(id)))?;
         if !store.is_running() {
             return Err(refuse(Refusal::StoreNotRunning(id)));
         }
     }
-    let asked = |store: &&Store| store.is_running() && of.is_none_or(|id| id == store.id());
-    let stores: Vec<&Store> = cluster.stores().filter(asked).collect();
+
+    let is_selected =
+        |store: &&Store| store.is_running() && only_store.is_none_or(|id| id == store.id());
+    let stores: Vec<&Store> = cluster.stores().filter(is_selected).collect();
     let mut out = String::new();
     family(&mut out, "tikv_server_resolve_store_total", "counter", &stores, resolves);
     family(&mut out, "tikv_server_report_failure_msg_total", "counter", &stores, failures);
@@ -30,9 +32,10 @@ pub fn text(cluster: &Cluster, of: Option<StoreId>, lang: Lang) -> Result<String
     Ok(out.trim_end().to_owned())
 }
 
-/// Labels beside the instance, and the value.
+/// The labels other than `instance`, already formatted, and the value.
 type Sample = (String, u64);
 
+/// Writes one metric: its `# TYPE` line, then the samples of each store.
 fn family(
     out: &mut String,
     name: &str,
@@ -40,24 +43,25 @@ fn family(
     stores: &[&Store],
     samples: impl Fn(&Store) -> Vec<Sample>,
 ) {
-    writeln!(out, "# TYPE {name} {kind}").expect("a string takes all");
+    writeln!(out, "# TYPE {name} {kind}").expect("writing to a String cannot fail");
     for store in stores {
         let instance = &store.meta().address;
         for (labels, value) in samples(store) {
             writeln!(out, "{name}{{instance=\"{instance}\",{labels}}} {value}")
-                .expect("a string takes all");
+                .expect("writing to a String cannot fail");
         }
     }
 }
 
+/// The store's address resolves, by result.
 fn resolves(store: &Store) -> Vec<Sample> {
     let counts = store.client().metrics().resolves;
-    let of_type = |name: &str, value| (format!("type=\"{name}\""), value);
+    let sample = |name: &str, value| (format!("type=\"{name}\""), value);
     vec![
-        of_type("success", counts.success),
-        of_type("failed", counts.failed),
-        of_type("tombstone", counts.tombstone),
-        of_type("not_found", counts.not_found),
+        sample("success", counts.success),
+        sample("failed", counts.failed),
+        sample("tombstone", counts.tombstone),
+        sample("not_found", counts.not_found),
     ]
 }
 
@@ -69,7 +73,8 @@ fn failures(store: &Store) -> Vec<Sample> {
     failures.map(sample).collect()
 }
 
-/// No TiKV has it: for whom the store goes on asking although no region here has a member there.
+/// Not a TiKV metric: the stores whose address this store keeps resolving, although none of its
+/// Regions has a peer there.
 fn orphaned_resolve_loops(store: &Store) -> Vec<Sample> {
     store.orphaned_resolve_loops().into_iter().map(|to| (format!("store_id=\"{to}\""), 1)).collect()
 }

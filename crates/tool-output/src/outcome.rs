@@ -1,4 +1,4 @@
-//! From the outcome of a request to its answer, for the page, the program and the tests alike.
+//! Turns the outcome of a console request into the text that the real tool would print.
 
 use commands::{Outcome, Request};
 use sim::{Cluster, Refusal};
@@ -16,15 +16,15 @@ pub struct Answer {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Status {
     Done,
-    /// The cluster refused the command, or the rest of it after a part.
+    /// The cluster refused the command, possibly after carrying out a part of it.
     Refused(Refusal),
     /// The query ended with the tool's error, for example because PD does not answer.
     Failed,
 }
 
 impl Answer {
-    /// The answer to a request that `cluster` has just had. `None` for a wait, which no real tool
-    /// answers. The filter of `--jq` is left to the caller: see [`commands::Query::jq`].
+    /// The answer to a request that `cluster` has just handled. `None` for a wait, which no real
+    /// tool answers. The caller applies the `--jq` filter: see [`commands::Query::jq`].
     pub fn of(
         cluster: &Cluster,
         request: &Request,

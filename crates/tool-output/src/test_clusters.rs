@@ -11,8 +11,8 @@ use sim::{
     Setup, StoreId, TableId,
 };
 
-/// Three TiKV stores and TiFlash store 4; region 20 holds the rows of table `test.t`, which has a
-/// learner on 4. Fifteen seconds old.
+/// Three TiKV stores and TiFlash store 4, fifteen seconds after the start. Region 20 holds the rows
+/// of table `test.t`, and has a learner on store 4.
 pub fn healthy() -> Cluster {
     let setup = Setup {
         stores: (1..=4).map(store).collect(),
@@ -32,7 +32,7 @@ pub fn healthy() -> Cluster {
     cluster
 }
 
-/// The same, twelve minutes after TiFlash store 4 stopped.
+/// The [`healthy`] cluster, twelve minutes after TiFlash store 4 stopped.
 pub fn learner_lost() -> Cluster {
     let mut cluster = healthy();
     apply(&mut cluster, Command::StopStores(vec![StoreId(4)]));
@@ -40,7 +40,7 @@ pub fn learner_lost() -> Cluster {
     cluster
 }
 
-/// The same, after store 4 was given up.
+/// The [`learner_lost`] cluster, after an unsafe recovery has begun to remove store 4.
 pub fn tombstones() -> Cluster {
     let mut cluster = learner_lost();
     apply(
@@ -55,7 +55,7 @@ pub fn tombstones() -> Cluster {
     cluster
 }
 
-/// The healthy cluster, in which somebody wants the learner gone.
+/// The [`healthy`] cluster, with an operator that removes the learner.
 pub fn removal_asked() -> Cluster {
     let mut cluster = healthy();
     let (region, store) = (RegionId(20), StoreId(4));
@@ -63,7 +63,7 @@ pub fn removal_asked() -> Cluster {
     cluster
 }
 
-/// Compares an answer with the recorded one; with `UPDATE_EXPECT` set it is recorded anew.
+/// Compares an answer with its golden file. With `UPDATE_EXPECT` set, rewrites the file instead.
 #[cfg(test)]
 pub(crate) fn compare(name: &str, answer: &str) {
     let path = format!("{}/src/answer/golden/{name}", env!("CARGO_MANIFEST_DIR"));
@@ -71,9 +71,10 @@ pub(crate) fn compare(name: &str, answer: &str) {
 }
 
 fn apply(cluster: &mut Cluster, command: Command) {
-    cluster.apply(&command).expect("nothing speaks against it");
+    cluster.apply(&command).expect("the command is valid");
 }
 
+/// A running store. Store 4 is TiFlash, and the zones alternate between `dc1` and `dc2`.
 fn store(id: u64) -> StoreSetup {
     let (engine, port) = if id == 4 { (Engine::TiFlash, 3930) } else { (Engine::TiKv, 20160) };
     let zone = if id % 2 == 1 { "dc1" } else { "dc2" };
@@ -90,11 +91,14 @@ fn store(id: u64) -> StoreSetup {
     }
 }
 
+/// With `is_table`, the Region of table 45's rows, which has a TiFlash learner. Otherwise, the
+/// Region of all keys before them.
 fn region(id: u64, is_table: bool) -> RegionSetup {
     let record_prefix = Key::record_prefix(TableId(45));
-    let (start, end) = match is_table {
-        true => (record_prefix, Key::table_prefix(TableId(46))),
-        false => (Key::default(), record_prefix),
+    let (start, end) = if is_table {
+        (record_prefix, Key::table_prefix(TableId(46)))
+    } else {
+        (Key::default(), record_prefix)
     };
     let peer = |store: u64| Peer {
         id: PeerId(id + store),

@@ -4,6 +4,9 @@ use sim::Millis;
 use sim::calendar::{UTC_OFFSET_MS, civil_date};
 use sim::ids::{DAY, HOUR, MINUTE, SECOND, WALL_CLOCK_START_MS};
 
+/// The length of `10:00:00`.
+const WHOLE_SECONDS_LEN: usize = 8;
+
 /// A moment of the wall clock in the cluster's time zone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct WallClock {
@@ -19,10 +22,10 @@ impl WallClock {
         WallClock::off_by(moment, 0)
     }
 
-    /// What a wall clock shows that is off by so many milliseconds, within the years since 1970.
-    pub fn off_by(moment: Millis, off_ms: i64) -> WallClock {
-        let right = WALL_CLOCK_START_MS + UTC_OFFSET_MS + moment.0;
-        let local = right.saturating_add_signed(off_ms);
+    /// What a wall clock that is ahead by `offset_ms` shows. It never shows a time before 1970.
+    pub fn off_by(moment: Millis, offset_ms: i64) -> WallClock {
+        let correct = WALL_CLOCK_START_MS + UTC_OFFSET_MS + moment.0;
+        let local = correct.saturating_add_signed(offset_ms);
         let (year, month, day) = civil_date(local / DAY);
         WallClock { year, month, day, ms_of_day: local % DAY }
     }
@@ -39,27 +42,26 @@ impl WallClock {
 
     /// `2025-05-06T10:00:00+08:00`, as pd-ctl prints a heartbeat.
     pub fn in_json(self) -> String {
-        let time = self.time();
-        // Go leaves out zeros at the end of a fraction, and the point with them.
-        let time = time.trim_end_matches('0').trim_end_matches('.');
-        let time = if time.len() < 8 { &self.time()[..8] } else { time };
-        format!("{:04}-{:02}-{:02}T{time}+08:00", self.year, self.month, self.day)
+        format!("{:04}-{:02}-{:02}T{}+08:00", self.year, self.month, self.day, self.go_time())
     }
 
-    /// `2025-05-06 10:00:00.5 +0800 CST m=+0.5`, as Go prints a moment; `since` the start.
-    pub fn in_go(self, since: Millis) -> String {
-        let exact = |text: &str| text.trim_end_matches('0').trim_end_matches('.').to_owned();
-        let time = self.time();
-        let (whole, fraction) = time.split_at(8);
-        let passed = exact(&format!("{}.{:03}", since.0 / SECOND, since.0 % SECOND));
+    /// `2025-05-06 10:00:00.5 +0800 CST m=+0.5`, as Go prints a time. `uptime` is the reading of
+    /// the monotonic clock, which follows `m=`.
+    pub fn in_go(self, uptime: Millis) -> String {
         let date = format!("{:04}-{:02}-{:02}", self.year, self.month, self.day);
-        format!("{date} {whole}{} +0800 CST m=+{passed}", exact(fraction))
+        let seconds = format!("{}.{:03}", uptime.0 / SECOND, uptime.0 % SECOND);
+        format!("{date} {} +0800 CST m=+{}", self.go_time(), trim_fraction(&seconds))
+    }
+
+    /// `10:00:00.5`: the time of day as Go prints it, without trailing zeros in the fraction.
+    fn go_time(self) -> String {
+        trim_fraction(&self.time()).to_owned()
     }
 
     /// `2025-05-06 10:00:00`, as SQL shows a date.
     pub fn in_sql(self) -> String {
         let time = self.time();
-        format!("{:04}-{:02}-{:02} {}", self.year, self.month, self.day, &time[..8])
+        format!("{:04}-{:02}-{:02} {}", self.year, self.month, self.day, &time[..WHOLE_SECONDS_LEN])
     }
 
     /// `10:00:00.000`.
@@ -70,6 +72,11 @@ impl WallClock {
         let millis = self.ms_of_day % SECOND;
         format!("{hours:02}:{minutes:02}:{seconds:02}.{millis:03}")
     }
+}
+
+/// Drops the trailing zeros of a decimal fraction, and the point if no digit is left, as Go does.
+fn trim_fraction(decimal: &str) -> &str {
+    decimal.trim_end_matches('0').trim_end_matches('.')
 }
 
 #[cfg(test)]

@@ -1,5 +1,8 @@
-//! What the side of the page shows of one thing, as plain data: blocks of rows, made from a
-//! cluster for the one inspector that is open. [`shared`] lays several worlds side by side.
+//! The inspectors: the tabs of the side panel that show a Region, a store, PD and so on in detail.
+//!
+//! [`inspect`] builds the open tab's content for one cluster, as plain data: a list of blocks, each
+//! a small table with a heading. Each tab has its own submodule. [`shared`] merges the blocks of
+//! several compared clusters.
 
 pub mod beliefs;
 mod clients;
@@ -25,10 +28,10 @@ use crate::Lang;
 use crate::state::entity::EntityRef;
 use crate::why::Question;
 
-/// At most so many rows of one block are shown; how many more there are is said.
+/// The most rows that a long block shows. A note gives the number of the others.
 const MOST_ROWS: usize = 60;
 
-/// Which things the inspectors are about.
+/// The Region, store and table that the inspectors show.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Focus {
     pub region: Option<RegionId>,
@@ -36,15 +39,15 @@ pub struct Focus {
     pub table: Option<TableId>,
 }
 
-/// Some rows that belong together.
+/// A section of an inspector: a small table with a heading.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Block {
-    /// What they are about; unlike any other block's of the inspector.
+    /// Unique within an inspector, because blocks of different clusters are matched by it.
     pub heading: String,
-    /// What the columns after the label are; empty where each row is one fact.
+    /// The titles of the columns after the label. Empty if each row has a single value.
     pub columns: Vec<String>,
     pub rows: Vec<Row>,
-    /// What is said where there are none, or beside them.
+    /// A remark that accompanies the rows, or replaces them if there are none.
     pub note: Option<String>,
     /// Text as a tool prints it.
     pub code: Option<String>,
@@ -52,34 +55,34 @@ pub struct Block {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Row {
-    /// What it is about; unlike any other row's of the block.
+    /// Unique within a block, because rows of different clusters are matched by it.
     pub label: String,
-    /// The thing of the label, if it can be held.
+    /// The part of the cluster that a click on the label selects.
     pub thing: Option<EntityRef>,
     pub cells: Vec<Value>,
-    /// What can be asked about it.
+    /// The question of the row's *Why?* button.
     pub why: Option<Question>,
 }
 
-/// What stands in one place of a row.
+/// The content of one cell.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Value {
     pub text: String,
     pub tone: Tone,
 }
 
-/// How a value is meant. A sign stands beside each tone but the plain one, so that nothing is told
-/// by colour alone.
+/// Whether a value is good or bad. Each tone except `Plain` also has a symbol, so that color is
+/// never the only signal.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Tone {
-    /// A fact.
+    /// Neither good nor bad.
     #[default]
     Plain,
     /// As it should be.
     Good,
     /// Not as it should be.
     Bad,
-    /// On its way.
+    /// In progress.
     Busy,
 }
 
@@ -104,6 +107,7 @@ impl Block {
         Block { columns, ..Block::new(heading) }
     }
 
+    /// Appends a row with a single value.
     fn fact(&mut self, label: impl Into<String>, value: Value) -> &mut Row {
         self.row(label, vec![value])
     }
@@ -113,10 +117,10 @@ impl Block {
         self.rows.last_mut().expect("it was just added")
     }
 
-    /// Keeps the first rows, and says how many more there are.
+    /// Keeps the first `MAX_ROWS` rows, and adds a note with the number of omitted ones.
     fn cut(mut self, lang: Lang) -> Block {
         let more = self.rows.len().saturating_sub(MOST_ROWS);
-        if 0 < more {
+        if more > 0 {
             self.rows.truncate(MOST_ROWS);
             self.note = Some(text!(lang, "inspect-more-rows", more));
         }
@@ -125,11 +129,13 @@ impl Block {
 }
 
 impl Row {
-    fn of(&mut self, thing: EntityRef) -> &mut Row {
-        self.thing = Some(thing);
+    /// Makes a click on the row's label select `entity`.
+    fn of(&mut self, entity: EntityRef) -> &mut Row {
+        self.thing = Some(entity);
         self
     }
 
+    /// Gives the row a *Why?* button.
     fn ask(&mut self, question: Question) -> &mut Row {
         self.why = Some(question);
         self
@@ -144,23 +150,24 @@ fn toned(text: impl ToString, tone: Tone) -> Value {
     Value { text: text.to_string(), tone }
 }
 
-/// A dash where there is nothing.
+/// A plain cell with the value, or with a dash for `None`.
 fn some(text: Option<impl ToString>) -> Value {
     plain(text.map_or_else(|| "–".to_owned(), |text| text.to_string()))
 }
 
+/// The items separated by commas, or a dash if there are none.
 fn list<T: ToString>(items: impl IntoIterator<Item = T>) -> String {
     let items: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
     if items.is_empty() { "–".to_owned() } else { items.join(", ") }
 }
 
-/// Whole seconds, as an age.
+/// A duration in whole seconds, such as `12 s`.
 fn seconds(ms: u64) -> String {
     format!("{} s", ms / sim::ids::SECOND)
 }
 
-/// What an inspector says of one world. Those that are drawn from what was recorded (the story, the
-/// log) say nothing here.
+/// The content of a tab for one cluster. Empty for the story and the log, which the page draws from
+/// the recorded events.
 pub fn inspect(tab: Tab, cluster: &Cluster, focus: Focus, lang: Lang) -> Vec<Block> {
     match tab {
         Tab::Story | Tab::Log => Vec::new(),

@@ -1,10 +1,10 @@
-//! What a run looks like, as plain data and in words: the page and the command line draw from
-//! here. It knows the cluster and no browser; it changes nothing.
+//! Presents a simulated cluster as plain data and text, for both the page and the command line.
+//! The crate only reads the cluster, and does not depend on a browser.
 //!
-//! [`Projector`] turns a cluster into a [`ClusterView`], part by part shared with the one before.
-//! [`Timeline`] keeps those views. Everything that is said on the screen, in English and 简体中文,
-//! comes from the crate `text`; the log and the answers of the real
-//! tools are in the tools' own format, from [`tool_output`].
+//! [`Projector`] turns a cluster into a [`ClusterView`], which shares its unchanged parts with the
+//! previous view, and [`Timeline`] stores those views. Most other modules derive one part of the
+//! screen from a view, so start reading at [`state`]. All texts, in English and 简体中文, come from
+//! the crate `text`.
 
 #![allow(clippy::wildcard_enum_match_arm, reason = "presentation picks a few variants of many")]
 

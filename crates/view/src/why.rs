@@ -1,5 +1,9 @@
-//! Why something happened: from an event back to the command or failure that it follows from. The
-//! events of a run form a graph by their recorded causes; the walk prefers events that matter.
+//! Answers the *Why?* button: traces an event back to the command or failure that caused it.
+//!
+//! Every event records its causes, so the events of a run form a graph. A [`Question`] finds the
+//! event to start from, and [`WhyGraph`] finds a chain of causes from there, preferring important
+//! events. `CausePath` and `WhySummary` put the chain into words. [`refused`] explains refused
+//! commands.
 
 mod about;
 mod election;
@@ -33,67 +37,73 @@ pub struct WhyGraph {
 }
 
 impl WhyGraph {
-    /// All that led to `event`. Events that it does not follow from are left out.
+    /// Builds the graph of all direct and indirect causes of `event`.
     pub fn of(events: &[Event], event: EventId) -> WhyGraph {
         let mut graph = DiGraph::new();
         let root = graph.add_node(event);
         let mut nodes = SortedMap::from([(event, root)]);
-        let mut open = vec![event];
+        let mut to_visit = vec![event];
+
+        // The recorded cause of an election is only the previous leadership. If a failure ended
+        // that leadership, follow the failure instead.
         if let Some(failure) = election::failure_before(events, event) {
             let node = graph.add_node(failure);
             graph.add_edge(root, node, cost(events, failure, 0));
             nodes.insert(failure, node);
-            open = vec![failure];
+            to_visit = vec![failure];
         }
-        while let Some(effect) = open.pop() {
-            let from = nodes[&effect];
+
+        while let Some(effect) = to_visit.pop() {
+            let effect_node = nodes[&effect];
             let causes = &events[index(effect)].causes;
-            for (rank, &cause) in causes.iter().enumerate() {
-                let to = *nodes.entry(cause).or_insert_with(|| {
-                    open.push(cause);
+            for (position, &cause) in causes.iter().enumerate() {
+                let cause_node = *nodes.entry(cause).or_insert_with(|| {
+                    to_visit.push(cause);
                     graph.add_node(cause)
                 });
-                graph.add_edge(from, to, cost(events, cause, rank));
+                graph.add_edge(effect_node, cause_node, cost(events, cause, position));
             }
         }
         WhyGraph { graph, root }
     }
 
-    /// The shortest readable chain, from the event itself to something that needs no reason. Where
-    /// a behaviour that differs by release left something behind, the chain leads through that.
+    /// The cheapest chain from the root event to an event that has no cause. If a recovery bug that
+    /// left a dead member behind is among the causes, the chain leads through that bug.
     pub fn chain(&self, events: &[Event]) -> Vec<EventId> {
-        let is_left = |node: NodeIndex| leaves_behind(&events[index(self.graph[node])].kind);
-        let turn = self.walk(self.root, &is_left);
-        let is_ground = |node: NodeIndex| self.graph.neighbors(node).next().is_none();
-        let mut path = turn.unwrap_or_else(|| vec![self.root]);
-        let rest = path.pop().and_then(|last| self.walk(last, &is_ground));
-        // Causes lie before their effects, so the graph has no cycle and every walk ends.
+        let is_bug = |node: NodeIndex| leaves_behind(&events[index(self.graph[node])].kind);
+        let mut path = self.walk(self.root, &is_bug).unwrap_or_else(|| vec![self.root]);
+
+        // Continue from the last node. Causes precede their effects, so the graph has no cycle and
+        // every path reaches an event without a cause.
+        let has_no_cause = |node: NodeIndex| self.graph.neighbors(node).next().is_none();
+        let rest = path.pop().and_then(|last| self.walk(last, &has_no_cause));
         path.extend(rest.expect("every walk ends where nothing is the cause"));
         path.into_iter().map(|node| self.graph[node]).collect()
     }
 
+    /// The cheapest path from `from` to a node that satisfies `is_goal`, including both ends.
     fn walk(&self, from: NodeIndex, is_goal: &dyn Fn(NodeIndex) -> bool) -> Option<Vec<NodeIndex>> {
-        let found = astar(&self.graph, from, is_goal, |edge| *edge.weight(), |_| 0);
-        found.map(|(_, path)| path)
+        let (_cost, path) = astar(&self.graph, from, is_goal, |edge| *edge.weight(), |_| 0)?;
+        Some(path)
     }
 
-    /// Whether an event is among those that led to it.
+    /// Whether `event` is the root event or one of its causes.
     pub fn contains(&self, event: EventId) -> bool {
         self.graph.node_weights().any(|cause| *cause == event)
     }
 
-    /// How many events led to it, itself included.
+    /// The number of events in the graph, including the root event.
     pub fn len(&self) -> usize {
         self.graph.node_count()
     }
 
-    /// Whether it follows from nothing.
+    /// Whether the root event has no cause.
     pub fn is_empty(&self) -> bool {
         self.graph.edge_count() == 0
     }
 }
 
-/// Whether a recovery left a member behind here that it should have removed.
+/// Whether the event is an unsafe recovery leaving behind a member that it should have removed.
 fn leaves_behind(kind: &EventKind) -> bool {
     let failure = significance(kind).failure;
     failure == Some(Failure::LearnerSkipped) || failure == Some(Failure::OrphanIgnored)
@@ -103,12 +113,16 @@ fn index(event: EventId) -> usize {
     usize::try_from(event.0).expect("an event's id is its index in memory")
 }
 
-/// A step costs more to an event that matters less, and to a cause that is not the nearest.
-fn cost(events: &[Event], cause: EventId, rank: usize) -> u32 {
-    let cost = match significance(&events[index(cause)].kind).importance {
+/// The cost of following an edge to `cause`, which is at `position` in its effect's list of causes.
+/// Important events are cheaper, and so are causes early in the list, which are the most direct.
+fn cost(events: &[Event], cause: EventId, position: usize) -> u32 {
+    const MAX_COUNTED_POSITION: usize = 8;
+    const COST_PER_POSITION: u32 = 2;
+
+    let importance_cost = match significance(&events[index(cause)].kind).importance {
         Importance::Major => 1,
         Importance::Notable => 2,
         Importance::Routine => 4,
     };
-    cost + u32::try_from(rank.min(8)).unwrap_or(8) * 2
+    importance_cost + position.min(MAX_COUNTED_POSITION) as u32 * COST_PER_POSITION
 }

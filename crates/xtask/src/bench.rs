@@ -1,8 +1,8 @@
-//! `cargo xtask bench`: the budgets beside what this machine measures.
+//! `cargo xtask bench`: prints each performance budget beside the value measured on this machine.
 //!
 //! The example `bench` of `sim-checks` measures the simulation, `plan_bench` of `diagnosis` the
-//! plan, and the test `page_bench` the page. They print `ROW<tab>MEASURED` for each `row` below
-//! that they know.
+//! plan, and the test `page_bench` the page. Each prints a line `ROW<tab>MEASURED` for every `row`
+//! of [`BUDGETS`] that it measures.
 
 use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader, Read, Write};
@@ -23,7 +23,7 @@ use crate::{
 
 /// A measurement and its budget. docs/measurements.md has the current figures.
 struct Budget {
-    /// What the measuring program calls it.
+    /// The measurement's key in the output of the measuring program.
     row: &'static str,
     what: &'static str,
     limit: &'static str,
@@ -61,17 +61,18 @@ const BUDGETS: [Budget; 25] = [
     Budget { row: "plan-growth", what: "the same against 100,000 Regions", limit: "about 10 x" },
 ];
 
-/// Builds what is measured, measures it and prints the table. Nothing fails by being over.
+/// Builds the programs, measures them and prints the table. Exceeding a budget is not an error.
 pub(crate) fn run(workspace: &Workspace) -> Result<()> {
     page::build(workspace, Build::RELEASE)?;
     let mut measured = native(workspace)?;
     measured.extend(in_the_page(workspace)?);
     let ms = |row: &str| measured.get(row).and_then(|text| text.parse::<f64>().ok());
-    if let (Some(native), Some(wasm)) = (ms("native-ms"), ms("wasm-ms")) {
-        measured.insert("wasm".to_string(), format!("{:.1} x", wasm / native));
+    if let (Some(native_ms), Some(wasm_ms)) = (ms("native-ms"), ms("wasm-ms")) {
+        measured.insert("wasm".to_string(), format!("{:.1} x", wasm_ms / native_ms));
     }
     measured.insert(sizes::FRONT.to_owned(), sizes::first_picture(workspace)?);
     measured.insert("live".to_owned(), sizes::until_live(workspace)?);
+
     println!("\n{:<44}{:<20}measured", "what", "budget");
     for Budget { row, what, limit } in &BUDGETS {
         let measured = measured.get(*row).map_or("not measured", String::as_str);
@@ -81,17 +82,19 @@ pub(crate) fn run(workspace: &Workspace) -> Result<()> {
     lighthouse::run(workspace)
 }
 
-/// The rows of the examples and of the program. One call builds them, and so each crate once.
+/// The native measurements by row, from the examples and the program. One Cargo call builds them
+/// all, so that each crate is compiled once.
 fn native(workspace: &Workspace) -> Result<BTreeMap<String, String>> {
     let examples = [("sim-checks", "bench"), ("diagnosis", "plan_bench")];
     let mut cargo = workspace.cargo(&["build", "--release", "--features", "sweep"]);
     cargo.args(["--package", "regionscope", "--bin", "regionscope"]);
-    // The page's build has left this, so the program's build script need not make another.
+    // The page's build has left this bundle, so the program's build script need not make another.
     cargo.env("REGIONSCOPE_BUNDLE", workspace.target().join("bundle"));
     for (package, example) in examples {
         cargo.args(["--package", &format!("regionscope-{package}"), "--example", example]);
     }
     quiet::run(&mut cargo, "compiling the benches")?;
+
     let mut measured = BTreeMap::from([("serve".to_owned(), serve(workspace)?)]);
     for (_, example) in examples {
         let program = workspace.target().join("release/examples").join(example);
@@ -104,16 +107,17 @@ fn native(workspace: &Workspace) -> Result<BTreeMap<String, String>> {
 fn serve(workspace: &Workspace) -> Result<String> {
     let mut command = workspace.command(workspace.target().join("release/regionscope"));
     command.args(["serve", "--port", "0"]).stdout(Stdio::piped());
-    let watch = Stopwatch::start();
+    let stopwatch = Stopwatch::start();
     let mut program = command.spawn().context("cannot start the program")?;
-    let answered = fetch_front_page(&mut program);
-    let taken = watch.elapsed();
+    let fetched = fetch_front_page(&mut program);
+    let elapsed = stopwatch.elapsed();
     program.kill()?;
     program.wait()?;
-    answered?;
-    Ok(format!("{:.2} s", taken.as_secs_f64()))
+    fetched?;
+    Ok(format!("{:.2} s", elapsed.as_secs_f64()))
 }
 
+/// Reads the address from the first line that the running `serve` prints, and requests `/` there.
 fn fetch_front_page(program: &mut Child) -> Result<()> {
     // The pipe stays open, because the program ends if it cannot print its further lines.
     let output = program.stdout.as_mut().context("the program has no output")?;
@@ -121,22 +125,23 @@ fn fetch_front_page(program: &mut Child) -> Result<()> {
     BufReader::new(output).read_line(&mut line)?;
     let (_, address) = line.split_once("http://").context("`serve` has named no address")?;
     let host = address.trim_end().trim_end_matches('/');
+
     let mut stream = TcpStream::connect(host)?;
     write!(stream, "GET / HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n")?;
-    let mut answer = String::new();
-    stream.read_to_string(&mut answer)?;
-    ensure!(answer.starts_with("HTTP/1.1 200"), "`serve` has no front page");
+    let mut response = String::new();
+    stream.read_to_string(&mut response)?;
+    ensure!(response.starts_with("HTTP/1.1 200"), "`serve` has no front page");
     Ok(())
 }
 
-/// What the test `page_bench` measures in a browser, by row.
+/// The measurements of the test `page_bench` in a browser, by row.
 fn in_the_page(workspace: &Workspace) -> Result<BTreeMap<String, String>> {
     browsers::chromium(workspace)?;
     let server = page::serve(&page::copy_for_tests(workspace, Some(Profile::Release))?, 0)?;
     rows(browser_tests::command(workspace, "page_bench", &page::lab(&server)).arg("--quiet"))
 }
 
-/// The lines `ROW<tab>MEASURED` that a measuring program prints.
+/// Runs a measuring program, and collects its lines `ROW<tab>MEASURED`.
 fn rows(program: &mut Command) -> Result<BTreeMap<String, String>> {
     let output = program.stderr(Stdio::inherit()).output().context("cannot start a bench")?;
     ensure!(output.status.success(), "a bench failed");

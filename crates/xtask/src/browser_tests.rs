@@ -8,7 +8,7 @@ use anyhow::{Result, ensure};
 use crate::test_program::{Counts, TESTED, TestProgram};
 use crate::{browsers, bundle::Profile, folder, page, workspace::Workspace};
 
-/// The beginning of the names of the main journeys, which need nothing but Chromium.
+/// The name filter for the tests of the main user journeys, which need only Chromium.
 pub(crate) const JOURNEYS: &str = "::journey_";
 
 /// The tests that Firefox runs in CI.
@@ -22,20 +22,21 @@ pub(crate) struct Visit<'a> {
     pub(crate) profile: Profile,
     /// The test program's arguments, which choose tests by name.
     pub(crate) filters: &'a [&'a str],
-    /// Whether they may need axe-core, reveal.js or the probes.
+    /// Whether the tests may need axe-core, reveal.js or the probes.
     pub(crate) needs_extras: bool,
-    /// Whether axe-core looks at every language, size, theme and contrast.
+    /// Whether axe-core checks every language, size, theme and contrast.
     pub(crate) has_all_looks: bool,
 }
 
 impl Visit<'_> {
-    /// Serves `dist/`, runs the tests, and says how to look into each that has failed.
+    /// Serves `dist/` and runs the tests. For each failed test, prints its last screenshots and the
+    /// command that repeats it.
     pub(crate) fn run(&self, workspace: &Workspace) -> Result<Counts> {
         let program = compile(workspace)?;
         let probes = if self.needs_extras { Some(self.profile) } else { None };
         let server = page::serve(&page::copy_for_tests(workspace, probes)?, 0)?;
-        let screens = workspace.target().join("browser");
-        folder::remove(&screens)?;
+        let screenshots = workspace.target().join("browser");
+        folder::remove(&screenshots)?;
 
         let mut tests = program.command(workspace);
         if self.browser == "webkit" {
@@ -51,9 +52,9 @@ impl Visit<'_> {
 
         for name in &counts.failed {
             println!("\nFAILED {name}");
-            let start = screens.join(name.replace("::", ".") + "-");
-            for file in folder::files(&screens).unwrap_or_default() {
-                if file.to_string_lossy().starts_with(&*start.to_string_lossy()) {
+            let prefix = screenshots.join(name.replace("::", ".") + "-");
+            for file in folder::files(&screenshots).unwrap_or_default() {
+                if file.to_string_lossy().starts_with(&*prefix.to_string_lossy()) {
                     println!("  its last screen: {}", file.display());
                 }
             }
@@ -62,7 +63,7 @@ impl Visit<'_> {
         Ok(counts)
     }
 
-    /// The check that runs a test in the same way.
+    /// The name of the check that runs a test in the same way.
     fn check(&self) -> &str {
         match self.browser {
             "chromium" if self.has_all_looks => "access",
@@ -72,7 +73,7 @@ impl Visit<'_> {
         }
     }
 
-    /// Installs what is missing, and returns the variables that tell the tests where it is.
+    /// Installs the missing tools, and returns the environment variables with their paths.
     fn tools(&self, workspace: &Workspace) -> Result<Vec<(&'static str, PathBuf)>> {
         let mut tools = Vec::new();
         match self.browser {
@@ -93,7 +94,8 @@ fn compile(workspace: &Workspace) -> Result<TestProgram> {
     Ok(TestProgram::compile(workspace, &selection)?.swap_remove(0))
 }
 
-/// MiniBrowser has no mode without a window, and the usual display is too small for the tests.
+/// Wraps the tests in `xvfb-run`: MiniBrowser has no headless mode, and the usual display is too
+/// small for the tests.
 fn on_own_display(workspace: &Workspace, tests: &Command) -> Command {
     let mut xvfb = workspace.command("xvfb-run");
     xvfb.args(["--auto-servernum", "--server-args=-screen 0 1600x1200x24"]);
@@ -101,7 +103,7 @@ fn on_own_display(workspace: &Workspace, tests: &Command) -> Command {
     xvfb
 }
 
-/// The command that runs another program of the package `tests`, with a browser at `address`.
+/// The command that runs the test program `name` of the package `tests` on the page at `address`.
 pub(crate) fn command(workspace: &Workspace, name: &str, address: &str) -> Command {
     let mut tests = workspace.cargo(&["test", "--test", name]);
     tests.args(TESTED).env("REGIONSCOPE_PAGE", address);

@@ -1,5 +1,5 @@
-//! Makes sure that there are browsers to test with, drivers for them, and what judges the page's
-//! accessibility.
+//! Finds or installs the programs that the tests need: browsers, their drivers, fonts, axe-core and
+//! a few other tools. Missing Debian packages are installed with apt-get, where that is permitted.
 
 use std::{path::PathBuf, sync::Mutex};
 
@@ -10,13 +10,12 @@ use crate::{
     workspace::{self, Workspace},
 };
 
-/// A program that the browser tests need: the names it goes by, and the Debian package with it.
+/// A required program: its possible names on the PATH, and the Debian package that provides it.
 struct Need {
     programs: &'static [&'static str],
     package: &'static str,
 }
 
-/// What Chromium's tests need.
 const CHROMIUM: [Need; 2] = [
     Need {
         programs: &["chromium", "chromium-browser", "google-chrome", "chrome"],
@@ -25,25 +24,25 @@ const CHROMIUM: [Need; 2] = [
     Need { programs: &["chromedriver"], package: "chromium-driver" },
 ];
 
-/// What axe-core comes by, and Lighthouse.
+/// Installs axe-core and Lighthouse.
 const NPM: [Need; 1] = [Need { programs: &["npm"], package: "npm" }];
 
-/// What makes the documentation with Hugo; its package on npm only downloads it from elsewhere.
+/// Hugo comes from Debian, because its npm package only downloads it from elsewhere.
 const HUGO: [Need; 1] = [Need { programs: &["hugo"], package: "hugo" }];
 
 const SHELLCHECK: [Need; 1] = [Need { programs: &["shellcheck"], package: "shellcheck" }];
 
-/// What Firefox's tests need beside geckodriver, which is on crates.io.
+/// Firefox's tests also need geckodriver, which is on crates.io.
 const FIREFOX: [Need; 1] = [Need { programs: &["firefox-esr", "firefox"], package: "firefox-esr" }];
 
-/// What WebKit's tests need; MiniBrowser comes with WebKitGTK's library, and xvfb-run calls xauth.
+/// MiniBrowser comes with WebKitGTK's library, and xvfb-run calls xauth.
 const WEBKIT: [Need; 3] = [
     Need { programs: &["WebKitWebDriver"], package: "webkit2gtk-driver" },
     Need { programs: &["xvfb-run"], package: "xvfb" },
     Need { programs: &["xauth"], package: "xauth" },
 ];
 
-/// Where Debian puts MiniBrowser, below the folder of libraries and that of the machine's kind.
+/// The paths of MiniBrowser on Debian, below `/usr/lib/ARCH-linux-gnu`.
 const MINIBROWSER: [&str; 2] = ["webkit2gtk-4.1/MiniBrowser", "webkitgtk-6.0/MiniBrowser"];
 
 /// The font is for the page's Chinese: without it a screenshot shows boxes.
@@ -58,7 +57,7 @@ const AXE: &str = "4.14.1";
 /// The version of reveal.js.
 const REVEAL: &str = "5.2.1";
 
-/// Sees to Chromium and chromedriver.
+/// Finds or installs Chromium, chromedriver and a Chinese font. The headless shell is optional.
 pub(crate) fn chromium(workspace: &Workspace) -> Result<()> {
     find_or_install(workspace, &CHROMIUM)?;
     font(workspace)?;
@@ -69,7 +68,7 @@ pub(crate) fn chromium(workspace: &Workspace) -> Result<()> {
     Ok(())
 }
 
-/// Sees to a font that has Chinese, where fontconfig can tell.
+/// Installs a Chinese font if fontconfig reports that there is none.
 pub(crate) fn font(workspace: &Workspace) -> Result<()> {
     let fonts = workspace::answer(workspace.command("fc-list").arg(":lang=zh"));
     if fonts.is_some_and(|fonts| fonts.is_empty()) {
@@ -78,59 +77,56 @@ pub(crate) fn font(workspace: &Workspace) -> Result<()> {
     Ok(())
 }
 
-/// Sees to npm.
 pub(crate) fn npm(workspace: &Workspace) -> Result<()> {
     find_or_install(workspace, &NPM)
 }
 
-/// Sees to Hugo.
 pub(crate) fn hugo(workspace: &Workspace) -> Result<()> {
     find_or_install(workspace, &HUGO)
 }
 
-/// Sees to shellcheck.
 pub(crate) fn shellcheck(workspace: &Workspace) -> Result<()> {
     find_or_install(workspace, &SHELLCHECK)
 }
 
-/// Where Chromium is.
+/// The path of Chromium, if it is on the PATH.
 pub(crate) fn chromium_program() -> Option<PathBuf> {
     workspace::on_path(CHROMIUM[0].programs)
 }
 
-/// Sees to Firefox, and returns where geckodriver is.
+/// Finds or installs Firefox and geckodriver, and returns the path of geckodriver.
 pub(crate) fn firefox(workspace: &Workspace) -> Result<PathBuf> {
     find_or_install(workspace, &FIREFOX)?;
     font(workspace)?;
     tools::provide(workspace, "geckodriver", GECKODRIVER)
 }
 
-/// Sees to WebKit, and returns where MiniBrowser is.
+/// Finds or installs WebKit, and returns the path of MiniBrowser.
 pub(crate) fn webkit(workspace: &Workspace) -> Result<PathBuf> {
     find_or_install(workspace, &WEBKIT)?;
     if let Some(browser) = workspace::on_path(&["MiniBrowser"]) {
         return Ok(browser);
     }
-    let kind = format!("{}-linux-gnu", std::env::consts::ARCH);
-    let libraries = PathBuf::from("/usr/lib").join(kind);
-    let mut places = MINIBROWSER.iter().map(|name| libraries.join(name));
-    places.find(|place| place.is_file()).context("no MiniBrowser beside WebKitGTK's libraries")
+    let architecture = format!("{}-linux-gnu", std::env::consts::ARCH);
+    let libraries = PathBuf::from("/usr/lib").join(architecture);
+    let mut candidates = MINIBROWSER.iter().map(|name| libraries.join(name));
+    candidates.find(|path| path.is_file()).context("no MiniBrowser beside WebKitGTK's libraries")
 }
 
-/// Where axe-core's script is, which looks for what keeps people out of a page.
+/// Installs axe-core, which checks a page's accessibility, and returns the path of its script.
 pub(crate) fn axe(workspace: &Workspace) -> Result<PathBuf> {
     npm(workspace)?;
     Ok(npm::package(workspace, "axe-core", AXE)?.join("axe.min.js"))
 }
 
-/// The folder with the scripts and styles of reveal.js, for the tests of a deck.
+/// Installs reveal.js for the tests of slide decks, and returns its folder of scripts and styles.
 pub(crate) fn reveal(workspace: &Workspace) -> Result<PathBuf> {
     npm(workspace)?;
     Ok(npm::package(workspace, "reveal.js", REVEAL)?.join("dist"))
 }
 
-/// Returns if all that is needed is there, or apt-get has just brought it. Otherwise errors and
-/// says what to install.
+/// Installs the packages of the programs that are not on the PATH. If that is not possible, the
+/// error says what to install.
 fn find_or_install(workspace: &Workspace, needs: &[Need]) -> Result<()> {
     let missing = |needs: &[Need]| -> Vec<&'static str> {
         let missing = needs.iter().filter(|need| workspace::on_path(need.programs).is_none());
@@ -145,10 +141,11 @@ fn find_or_install(workspace: &Workspace, needs: &[Need]) -> Result<()> {
     Ok(())
 }
 
+/// Installs Debian packages. Without the privilege to do so, the error gives the command.
 fn install(workspace: &Workspace, packages: &[&str]) -> Result<()> {
     // Checks run side by side, and apt-get does not wait for its own lock.
     static APT: Mutex<()> = Mutex::new(());
-    let _turn = APT.lock().expect("nobody panics while installing");
+    let _guard = APT.lock().expect("nobody panics while installing");
     let advice = format!("the tests need more; on Debian: apt-get install {}", packages.join(" "));
     let Some(privilege) = privilege(workspace) else { bail!("{advice}") };
     println!("   installing {} with apt-get", packages.join(", "));
@@ -157,8 +154,8 @@ fn install(workspace: &Workspace, packages: &[&str]) -> Result<()> {
     apt_get(workspace, privilege, &[&install[..], packages].concat()).context(advice)
 }
 
-/// What to put before apt-get so that it may install: nothing for root, `sudo -n` where that asks
-/// for no password. None where it cannot.
+/// The words to put before apt-get so that it may install: none for root, `sudo -n` if that needs
+/// no password. `None` if there is no apt-get, or no way to get the privilege.
 fn privilege(workspace: &Workspace) -> Option<&'static [&'static str]> {
     workspace::on_path(&["apt-get"])?;
     let user = workspace::answer(workspace.command("id").arg("-u"))?;
@@ -171,7 +168,7 @@ fn privilege(workspace: &Workspace) -> Option<&'static [&'static str]> {
 }
 
 fn apt_get(workspace: &Workspace, privilege: &[&str], arguments: &[&str]) -> Result<()> {
-    let question_free = ["env", "DEBIAN_FRONTEND=noninteractive", "apt-get", "-qq"];
-    let words = [privilege, &question_free[..], arguments].concat();
+    let noninteractive = ["env", "DEBIAN_FRONTEND=noninteractive", "apt-get", "-qq"];
+    let words = [privilege, &noninteractive[..], arguments].concat();
     quiet::run(workspace.command(words[0]).args(&words[1..]), "installing packages").map(drop)
 }

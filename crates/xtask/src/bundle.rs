@@ -1,5 +1,6 @@
 //! Builds the bundle: the wasm modules with their scripts, the lab's styles, `public/` and the
-//! manual, in one flat folder. The crate `site` makes the site of it, and the program carries it.
+//! manual, in one flat folder. The crate `site` generates the site from it, and the program embeds
+//! it.
 
 use std::{
     env, fs,
@@ -45,8 +46,8 @@ pub(crate) enum Profile {
 
 const QUICK_FLAGS: [&str; 2] = ["-Cdebug-assertions=off", "-Cstrip=debuginfo"];
 
-/// The crates that work in each frame, which the quick build optimizes at level 1, and their
-/// numbers of codegen units: fewer are less work in all, and more are less work after an edit.
+/// The crates that run in every frame, which the quick build optimizes at level 1, with their
+/// numbers of codegen units: fewer units speed up a full build, more speed up a rebuild.
 const HOT: [(&str, u8); 5] = [
     ("regionscope-sim", 4),
     ("regionscope-view", 8),
@@ -80,14 +81,16 @@ pub(crate) fn modules(
         cargo.args(["--features", PROBES]);
     }
     quiet::run(&mut cargo, "compiling to WebAssembly").context("the page does not compile")?;
-    let (built, wasm_opt) = match profile {
+
+    let (profile_folder, wasm_opt) = match profile {
         Profile::Quick => ("debug", None),
         Profile::Release => ("page", WasmOpt::find(workspace)),
     };
-    let built = workspace.target().join(WASM).join(built);
-    let finish = |name| folder::copy(&bind(&built, name, wasm_opt.as_ref())?, out);
+    let built = workspace.target().join(WASM).join(profile_folder);
+    let bind_and_copy = |name| folder::copy(&bind(&built, name, wasm_opt.as_ref())?, out);
     thread::scope(|scope| {
-        let threads: Vec<_> = names.iter().map(|name| scope.spawn(|| finish(name))).collect();
+        let threads: Vec<_> =
+            names.iter().map(|name| scope.spawn(|| bind_and_copy(name))).collect();
         threads.into_iter().try_for_each(|thread| thread.join().expect("binding does not panic"))
     })
 }
@@ -96,11 +99,12 @@ pub(crate) fn modules(
 pub(crate) fn cargo(workspace: &Workspace, command: &str, profile: Profile) -> Result<Command> {
     let mut cargo = workspace.cargo(&[command, "--package", "wasm", "--features", "site"]);
     cargo.args(["--target", WASM, "--target-dir"]).arg(workspace.target());
-    // In wasm raft-rs speaks prost, whose build runs `protoc`.
+    // In wasm, raft-rs uses prost, whose build script runs `protoc`.
     if env::var_os("PROTOC").is_none() {
         cargo.env("PROTOC", protoc_bin_vendored::protoc_bin_path()?);
     }
-    let (name, flags) = match profile {
+
+    let (profile_name, flags) = match profile {
         Profile::Quick => ("dev", QUICK_FLAGS.map(String::from).into()),
         Profile::Release => ("page", path_flags()),
     };
@@ -114,15 +118,15 @@ pub(crate) fn cargo(workspace: &Workspace, command: &str, profile: Profile) -> R
         }
     }
     // Cargo separates encoded flags by this control character.
-    cargo.args(["--profile", name]).env("CARGO_ENCODED_RUSTFLAGS", flags.join("\u{1f}"));
+    cargo.args(["--profile", profile_name]).env("CARGO_ENCODED_RUSTFLAGS", flags.join("\u{1f}"));
     Ok(cargo)
 }
 
 /// Adds the wasm target to the toolchain where it is missing.
 pub(crate) fn add_wasm_target(workspace: &Workspace) -> Result<()> {
-    let mut library = workspace.command(env::var_os("RUSTC").unwrap_or_else(|| "rustc".into()));
-    library.args(["--print", "target-libdir", "--target", WASM]);
-    if workspace::answer(&mut library).is_some_and(|folder| Path::new(folder.trim()).is_dir()) {
+    let mut rustc = workspace.command(env::var_os("RUSTC").unwrap_or_else(|| "rustc".into()));
+    rustc.args(["--print", "target-libdir", "--target", WASM]);
+    if workspace::answer(&mut rustc).is_some_and(|folder| Path::new(folder.trim()).is_dir()) {
         return Ok(());
     }
     println!("adding the target {WASM}");
@@ -140,15 +144,19 @@ fn path_flags() -> Vec<String> {
     folders.map(|folder| format!("--remap-path-prefix={}=", folder.display())).collect()
 }
 
-/// Binds a compiled module to JavaScript, unless that is done already. Returns the result's folder.
+/// Runs wasm-bindgen and, if given, wasm-opt on a compiled module in the folder `built`. Returns
+/// the folder with the result.
 fn bind(built: &Path, name: &str, wasm_opt: Option<&WasmOpt>) -> Result<PathBuf> {
     let module = built.join("examples").join(format!("{name}_module.wasm"));
     let bound = built.join(if wasm_opt.is_some() { "optimised" } else { "bound" }).join(name);
+
+    // An earlier result is still valid if it is newer than the module and than this program.
     let stamp = bound.with_extension("done");
     let modified = |path: &Path| fs::metadata(path).and_then(|file| file.modified()).ok();
     if modified(&stamp) > modified(&module).max(modified(&env::current_exe()?)) {
         return Ok(bound);
     }
+
     let mut bindgen = Bindgen::new();
     bindgen.input_path(module).out_name(name).typescript(false).demangle(false);
     bindgen.remove_name_section(true).remove_producers_section(true);
@@ -162,8 +170,9 @@ fn bind(built: &Path, name: &str, wasm_opt: Option<&WasmOpt>) -> Result<PathBuf>
     Ok(bound)
 }
 
-/// Packs what the lab's module fetches: the Chinese texts, and all scenarios but those of the front
-/// page. Each file is a form feed, its name on a line, and its content.
+/// Packs the files that the lab's module fetches into one: the Chinese texts, and all scenarios
+/// except those of the front page. Each file becomes a form feed, its name on a line, and its
+/// content.
 fn pack_library(root: &Path, packed: &Path) -> Result<()> {
     let mut text = String::new();
     for path in LIBRARY {
@@ -177,8 +186,8 @@ fn pack_library(root: &Path, packed: &Path) -> Result<()> {
     fs::write(packed, text).with_context(|| format!("cannot write {}", packed.display()))
 }
 
-/// Joins the lab's style sheets, in the order of their names: one file is one request. Those that
-/// all pages share come first.
+/// Joins the lab's style sheets into one file, so that they take one request. The sheets that all
+/// pages share come first, and each folder's are in the order of their names.
 fn join_styles(root: &Path, joined: &Path) -> Result<()> {
     let mut sheets = folder::files(&root.join("crates/figure/assets"))?;
     sheets.extend(folder::files(&root.join("web/style"))?);

@@ -1,4 +1,5 @@
-//! `cargo xtask quick` and `cargo xtask test`: the checks, and the tier in which each runs.
+//! `cargo xtask quick` and `cargo xtask test`. A *check* is one named step, such as a linter or a
+//! group of tests. [`USUAL`] and [`REMAINING`] list the checks that run by default and in CI.
 
 use std::sync::OnceLock;
 use std::thread;
@@ -14,19 +15,20 @@ use crate::workspace::Workspace;
 use crate::{browsers, javascript, licences, native_tests, quiet};
 
 struct Check {
-    /// What one types to run it alone.
+    /// The name by which the command line selects it.
     name: &'static str,
-    /// What holds when it has passed.
+    /// The heading in the output: what is true if the check passes.
     claim: &'static str,
     run: Action,
 }
 
+/// The function of a check. One that runs tests returns their counts.
 enum Action {
     Plain(fn(&Checks) -> Result<()>),
     Tests(fn(&Checks) -> Result<Counts>),
 }
 
-/// In the order in which they run.
+/// All checks, in the order in which they run.
 const CHECKS: [Check; 20] = {
     use Action::{Plain, Tests};
     const fn check(name: &'static str, claim: &'static str, run: Action) -> Check {
@@ -51,19 +53,19 @@ const CHECKS: [Check; 20] = {
         check(
             "browser",
             "the page works in Chromium",
-            Tests(|it| it.visit("chromium").run(it.workspace)),
+            Tests(|checks| checks.visit("chromium").run(checks.workspace)),
         ),
         check("smoke", "the page opens and ends its incident in Firefox", Tests(smoke)),
         check("access", "axe finds nothing in any other look", Tests(access)),
         check(
             "firefox",
             "the page works in Firefox",
-            Tests(|it| it.visit("firefox").run(it.workspace)),
+            Tests(|checks| checks.visit("firefox").run(checks.workspace)),
         ),
         check(
             "webkit",
             "the page works in WebKit",
-            Tests(|it| it.visit("webkit").run(it.workspace)),
+            Tests(|checks| checks.visit("webkit").run(checks.workspace)),
         ),
     ]
 };
@@ -75,7 +77,7 @@ const USUAL: [&str; 5] = ["chromium", "compile", "unit", "page", "journeys"];
 const REMAINING: [&str; 10] =
     ["format", "js", "licences", "lint", "doc", "random", "shell", "page", "details", "smoke"];
 
-/// The checks that run side by side, because each leaves a core idle for long: it waits for a
+/// The checks that run in parallel, because each leaves a core idle for long: it waits for a
 /// download, for the last test of a program, or for one large crate.
 const TOGETHER: [&[&str]; 4] = [
     &["js", "licences", "lint"],
@@ -84,7 +86,7 @@ const TOGETHER: [&[&str]; 4] = [
     &["random", "shell", "page"],
 ];
 
-/// One run of checks.
+/// The options and the shared state of one run of checks.
 struct Checks<'a> {
     workspace: &'a Workspace,
     /// The build of the page under test: `--release` asks for the published one.
@@ -94,27 +96,27 @@ struct Checks<'a> {
     native_programs: OnceLock<Vec<TestProgram>>,
 }
 
-/// Runs the checks that `arguments` name, or those of the README, up to the first that fails.
+/// Runs the checks that `arguments` name, or the [`USUAL`] ones, up to the first that fails.
+/// The arguments are `CHECK… [--release] [-- TEST…]`.
 pub(crate) fn run(workspace: &Workspace, arguments: &[&str]) -> Result<()> {
     let mut parts = arguments.splitn(2, |word| *word == "--");
-    let (release, names): (Vec<&str>, Vec<&str>) =
-        parts.next().unwrap_or_default().iter().partition(|word| **word == "--release");
-    let checks = Checks {
-        workspace,
-        profile: if release.is_empty() { Profile::Quick } else { Profile::Release },
-        filters: parts.next().unwrap_or_default(),
-        native_programs: OnceLock::new(),
-    };
-    let are_together = |one: &&Check, next: &&Check| {
-        TOGETHER.iter().any(|names| names.contains(&one.name) && names.contains(&next.name))
-    };
+    let mut names = parts.next().unwrap_or_default().to_vec();
+    let filters = parts.next().unwrap_or_default();
+    let profile = if names.contains(&"--release") { Profile::Release } else { Profile::Quick };
+    names.retain(|word| *word != "--release");
+    let checks = Checks { workspace, profile, filters, native_programs: OnceLock::new() };
 
-    let (watch, mut total) = (Stopwatch::start(), Counts::default());
-    for together in chosen(&names)?.chunk_by(are_together) {
+    let run_in_parallel = |check: &&Check, next: &&Check| {
+        TOGETHER.iter().any(|group| group.contains(&check.name) && group.contains(&next.name))
+    };
+    let stopwatch = Stopwatch::start();
+    let mut total = Counts::default();
+    for group in chosen(&names)?.chunk_by(run_in_parallel) {
         thread::scope(|scope| {
-            let running = Vec::from_iter(together.iter().map(|it| scope.spawn(|| it.run(&checks))));
-            for check in running {
-                total.add(check.join().expect("a check does not panic")?);
+            let threads: Vec<_> =
+                group.iter().map(|check| scope.spawn(|| check.run(&checks))).collect();
+            for thread in threads {
+                total.add(thread.join().expect("a check does not panic")?);
             }
             anyhow::Ok(())
         })?;
@@ -123,7 +125,7 @@ pub(crate) fn run(workspace: &Workspace, arguments: &[&str]) -> Result<()> {
         }
     }
 
-    println!("\nThat took {watch}.");
+    println!("\nThat took {stopwatch}.");
     if total != Counts::default() {
         println!("{} passed, {} failed", total.passed, total.failed.len());
     }
@@ -132,33 +134,37 @@ pub(crate) fn run(workspace: &Workspace, arguments: &[&str]) -> Result<()> {
     Ok(())
 }
 
+/// The checks with these names, in the order of [`CHECKS`]. Fails on an unknown name.
 fn chosen(names: &[&str]) -> Result<Vec<&'static Check>> {
     let names = match names {
         [] => &USUAL[..],
         ["remaining"] => &REMAINING[..],
         named => named,
     };
-    if let Some(stranger) = names.iter().find(|name| CHECKS.iter().all(|it| it.name != **name)) {
+    let is_known = |name: &str| CHECKS.iter().any(|check| check.name == name);
+    if let Some(unknown) = names.iter().find(|name| !is_known(name)) {
         let known = CHECKS.map(|check| check.name).join(", ");
-        bail!("no such check: {stranger}; there are {known}");
+        bail!("no such check: {unknown}; there are {known}");
     }
     Ok(CHECKS.iter().filter(|check| names.contains(&check.name)).collect())
 }
 
 impl Check {
+    /// Runs the check, and prints its heading and the time it took.
     fn run(&self, checks: &Checks) -> Result<Counts> {
-        let (name, watch) = (self.name, Stopwatch::start());
+        let name = self.name;
+        let stopwatch = Stopwatch::start();
         println!("== {name}: {}", self.claim);
         let outcome = match self.run {
             Action::Plain(run) => run(checks).map(|()| Counts::default()),
             Action::Tests(run) => run(checks),
         };
-        let counts = outcome.with_context(|| format!("check {name} failed after {watch}"))?;
+        let counts = outcome.with_context(|| format!("check {name} failed after {stopwatch}"))?;
         match self.run {
-            Action::Plain(_) => println!("   {name} took {watch}"),
+            Action::Plain(_) => println!("   {name} took {stopwatch}"),
             Action::Tests(_) => {
                 let all = counts.passed + counts.failed.len();
-                println!("   {name} took {watch}, and {} of {all} tests passed", counts.passed);
+                println!("   {name} took {stopwatch}, and {} of {all} tests passed", counts.passed);
             }
         }
         Ok(counts)
@@ -166,6 +172,7 @@ impl Check {
 }
 
 impl Checks<'_> {
+    /// The native test programs, compiled at the first call.
     fn native_programs(&self) -> Result<&[TestProgram]> {
         if let Some(programs) = self.native_programs.get() {
             return Ok(programs);
@@ -174,14 +181,15 @@ impl Checks<'_> {
         Ok(self.native_programs.get_or_init(|| programs))
     }
 
-    /// The browser tests that the user has chosen, or else all.
+    /// A run of the browser tests that the user has chosen, or else of all.
     fn visit(&self, browser: &'static str) -> Visit<'_> {
         let Checks { profile, filters, .. } = *self;
         Visit { browser, profile, filters, needs_extras: true, has_all_looks: false }
     }
 
-    fn filters_or<'a>(&'a self, usual: &'a [&'a str]) -> &'a [&'a str] {
-        if self.filters.is_empty() { usual } else { self.filters }
+    /// The user's test filters, or `default` if there are none.
+    fn filters_or<'a>(&'a self, default: &'a [&'a str]) -> &'a [&'a str] {
+        if self.filters.is_empty() { default } else { self.filters }
     }
 }
 
@@ -198,7 +206,7 @@ fn licences(checks: &Checks) -> Result<()> {
     licences::check(checks.workspace)
 }
 
-/// Lints all packages in one selection. Nothing is linked, so that is cheaper than two.
+/// Lints all packages in one call. Nothing is linked, so that is cheaper than two calls.
 fn lint(checks: &Checks) -> Result<()> {
     let mut clippy = checks.workspace.cargo(&["clippy", "--all-targets"]);
     clippy.args(LINTED).args(["--", "-D", "warnings"]);
@@ -242,7 +250,8 @@ fn random(checks: &Checks) -> Result<Counts> {
     native_tests::random(checks.workspace, checks.native_programs()?, checks.filters)
 }
 
-/// The native tests leave one script in each language, with every step that they have run.
+/// Runs shellcheck on the cures' scripts. The native tests write one for each language, with every
+/// step that they have run.
 fn shell(checks: &Checks) -> Result<()> {
     browsers::shellcheck(checks.workspace)?;
     let scripts = ["en", "zh-CN"].map(|lang| format!("tmp/cures-{lang}.sh"));

@@ -42,12 +42,14 @@ pub(crate) fn try_install(workspace: &Workspace) -> Result<()> {
     let mut cargo = workspace.cargo(&["install", "--locked", "--git", &repository, PROGRAM]);
     cargo.arg("--root").arg(&installed).arg("--target-dir").arg(workspace.target());
     workspace::run(cargo.current_dir(&scratch))?;
+
     // `dist` builds the same program, so it is not compiled a second time.
     let program = program_in(&installed.join("bin"));
     let archive = pack(workspace, &program, scratch.path())?;
     fs::create_dir(&unpacked)?;
     let mut tar = workspace.command("tar");
     workspace::run(tar.args(["--strip-components=1", "-xzf"]).arg(archive).current_dir(&unpacked))?;
+
     for program in [program, program_in(&unpacked)] {
         println!("\n== {}", program.display());
         let mut test = browser_tests::command(workspace, "installed", "about:blank");
@@ -56,7 +58,8 @@ pub(crate) fn try_install(workspace: &Workspace) -> Result<()> {
     Ok(())
 }
 
-/// Writes the archive of `program` into `out`, and returns its path.
+/// Writes the release archive into `out`, and returns its path. It has `program`, the manual, the
+/// licences, shell completions and man pages.
 fn pack(workspace: &Workspace, program: &Path, out: &Path) -> Result<PathBuf> {
     let version = env!("CARGO_PKG_VERSION");
     let name = format!("{PROGRAM}-{version}-{}-{}", env::consts::ARCH, env::consts::OS);
@@ -69,24 +72,27 @@ fn pack(workspace: &Workspace, program: &Path, out: &Path) -> Result<PathBuf> {
     }
     fs::write(content.join("THIRD-PARTY-LICENSES.txt"), licences::notices(workspace)?)?;
 
-    let ask = |arguments: &[&str]| {
+    // The program generates its own completions and man pages.
+    let program_output = |arguments: &[&str]| {
         let printed = workspace::answer(workspace.command(program).args(arguments));
         printed.with_context(|| format!("`{PROGRAM} {}` fails", arguments.join(" ")))
     };
     let [completions, manual] = ["completions", "man"].map(|name| content.join(name));
     fs::create_dir(&completions)?;
     for (shell, file) in COMPLETIONS {
-        fs::write(completions.join(file), ask(&["completions", shell])?)?;
+        fs::write(completions.join(file), program_output(&["completions", shell])?)?;
     }
     fs::create_dir(&manual)?;
-    let page = ask(&["man"])?;
+    let main_page = program_output(&["man"])?;
     // The main page refers to that of each command as `regionscope\-NAME(1)`.
-    for command in
-        page.lines().filter_map(|line| line.strip_prefix("regionscope\\-")?.strip_suffix("(1)"))
-    {
-        fs::write(manual.join(format!("{PROGRAM}-{command}.1")), ask(&["man", command])?)?;
+    let commands = main_page
+        .lines()
+        .filter_map(|line| line.strip_prefix("regionscope\\-")?.strip_suffix("(1)"));
+    for command in commands {
+        let page = program_output(&["man", command])?;
+        fs::write(manual.join(format!("{PROGRAM}-{command}.1")), page)?;
     }
-    fs::write(manual.join(format!("{PROGRAM}.1")), page)?;
+    fs::write(manual.join(format!("{PROGRAM}.1")), main_page)?;
 
     let archive = format!("{name}.tar.gz");
     workspace::run(workspace.command("tar").args(["-czf", &archive, &name]).current_dir(out))?;

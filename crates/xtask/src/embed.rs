@@ -1,6 +1,6 @@
-//! `cargo xtask embed`: whether figures work in documentation. It makes a small site each with
-//! mdBook, Hugo, Docusaurus and MkDocs Material from the sources in `tests/embedding`, and looks at
-//! it in Chromium. Then it tries a deck of reveal.js.
+//! `cargo xtask embed`: checks that figures work in documentation sites. It builds a small site
+//! with each of mdBook, Hugo, Docusaurus and MkDocs Material from the sources in `tests/embedding`,
+//! and tests it in Chromium. Then it tests a slide deck of reveal.js.
 
 use std::{
     fs,
@@ -22,11 +22,12 @@ const MDBOOK: &str = "0.5.2";
 /// The theme from PyPI, which brings MkDocs along.
 const MATERIAL: &str = "mkdocs-material==9.6.14";
 
-/// What the sources call the address of the figures.
+/// The placeholder in the sources for the address of the figures.
 const ADDRESS: &str = "https://HOST/";
 
-/// The page that all tools make, and where each of them wants its pages.
+/// The page that every site has.
 const PAGE: &str = "figure.md";
+/// The site generators: each with its name, its folder for pages, and its build function.
 const TOOLS: [(&str, &str, Tool); 4] = [
     ("mdbook", "src", mdbook),
     ("hugo", "content", hugo),
@@ -34,10 +35,10 @@ const TOOLS: [(&str, &str, Tool); 4] = [
     ("mkdocs", "docs", mkdocs),
 ];
 
-/// Makes a site from the sources in one folder, in another.
+/// Builds a site from the sources in the first folder into the second.
 type Tool = fn(&Workspace, &Path, &Path) -> Result<()>;
 
-/// Makes the sites and tries them.
+/// Builds the sites and tests them.
 pub(crate) fn run(workspace: &Workspace) -> Result<()> {
     browsers::chromium(workspace)?;
     let folder = workspace.target().join("embedding");
@@ -46,12 +47,15 @@ pub(crate) fn run(workspace: &Workspace) -> Result<()> {
     let figures = page::serve(&workspace.dist(), 0)?;
     let address = figures.url();
     page::build(workspace, Build { address: Some(&address), ..Build::QUICK })?;
-    for (name, pages, make) in TOOLS {
+
+    for (name, pages, build_site) in TOOLS {
         println!("\n== {name}");
         let sources = folder.join(name);
         lay(workspace, name, &sources, pages, &address)?;
-        make(workspace, &sources, &sites.join(name)).with_context(|| format!("no {name} site"))?;
+        build_site(workspace, &sources, &sites.join(name))
+            .with_context(|| format!("no {name} site"))?;
     }
+
     let policy = policy(&address);
     let host = page::serve_with(&sites, 0, move |_, response| {
         response.with("Content-Security-Policy", &policy)
@@ -61,7 +65,7 @@ pub(crate) fn run(workspace: &Workspace) -> Result<()> {
     checks::run(workspace, &["browser", "--", "deck::"])
 }
 
-/// What a strict host allows: its own files, and the figures from where they are.
+/// The Content-Security-Policy of a strict host: its own files, and those from the `figures` URL.
 fn policy(figures: &str) -> String {
     format!(
         "default-src 'none'; connect-src 'self'; font-src 'self'; style-src 'self'; \
@@ -69,7 +73,8 @@ fn policy(figures: &str) -> String {
     )
 }
 
-/// Lays the sources of a site and the common page into a folder, with the figures' address.
+/// Copies the sources of the site `name` into `sources`, and the common page into its subfolder
+/// `pages`. The placeholder for the figures' address is replaced by `address`.
 fn lay(
     workspace: &Workspace,
     name: &str,
@@ -80,16 +85,17 @@ fn lay(
     let from = workspace.root().join("tests").join("embedding");
     let mut files: Vec<(PathBuf, PathBuf)> = vec![(from.join(PAGE), Path::new(pages).join(PAGE))];
     for path in folder::files(&from.join(name))? {
-        let own = path.strip_prefix(from.join(name))?.to_owned();
-        files.push((path, own));
+        let relative_path = path.strip_prefix(from.join(name))?.to_owned();
+        files.push((path, relative_path));
     }
-    for (path, name) in files {
+
+    for (path, relative_path) in files {
         let text =
             fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))?;
-        let laid = sources.join(name);
-        fs::create_dir_all(laid.parent().context("a file lies in a folder")?)?;
-        fs::write(&laid, text.replace(ADDRESS, address))
-            .with_context(|| format!("cannot write {}", laid.display()))?;
+        let copy = sources.join(relative_path);
+        fs::create_dir_all(copy.parent().context("a file lies in a folder")?)?;
+        fs::write(&copy, text.replace(ADDRESS, address))
+            .with_context(|| format!("cannot write {}", copy.display()))?;
     }
     Ok(())
 }

@@ -4,7 +4,7 @@ use anyhow::{Context, Result, bail};
 
 use crate::workspace::{self, Workspace};
 
-/// Tests that read `FUZZ_SEEDS` and `FUZZ_FROM`.
+/// A group of tests that take their seeds from `FUZZ_SEEDS` and `FUZZ_FROM`.
 pub(crate) struct Seeded {
     /// For each: the package, the test program and the module.
     tests: &'static [[&'static str; 3]],
@@ -12,33 +12,34 @@ pub(crate) struct Seeded {
     seeds: u64,
 }
 
-/// Damages everything that can be handed in.
+/// Feeds damaged input to everything that accepts input.
 pub(crate) const FUZZ: Seeded = Seeded {
     tests: &[["tests", "native", "fuzz::"], ["regionscope-diagnosis", "diagnosis", "damage::"]],
     seeds: 100_000,
 };
 
-/// Lets the simulation examine the diagnosis of random clusters.
+/// Checks the diagnosis of random clusters against the simulation.
 pub(crate) const EXAM: Seeded =
     Seeded { tests: &[["tests", "native", "diagnosis::random::"]], seeds: 10_000 };
 
-/// Tries as many seeds as `arguments` ask for: `--seeds N` and `--from S`.
+/// Runs the tests with the seeds that `arguments` ask for: `--seeds N` and `--from S`.
 pub(crate) fn run(workspace: &Workspace, seeded: &Seeded, arguments: &[&str]) -> Result<()> {
-    let mut settings = vec![("FUZZ_SEEDS", seeded.seeds)];
+    let mut variables = vec![("FUZZ_SEEDS", seeded.seeds)];
     for pair in arguments.chunks(2) {
         let [name, value] = pair else { bail!("{} wants a value", pair[0]) };
         let number: u64 = value.parse().with_context(|| format!("{value:?} is no number"))?;
-        settings.push(match *name {
+        variables.push(match *name {
             "--seeds" => ("FUZZ_SEEDS", number),
             "--from" => ("FUZZ_FROM", number),
             _ => bail!("{name} is none of --seeds, --from"),
         });
     }
+
     for [package, test, module] in seeded.tests {
         let arguments = ["test", "--release", "--package", package, "--test", test, module];
         let mut cargo = workspace.cargo(&arguments);
         cargo.args(["--", "--nocapture"]);
-        cargo.envs(settings.iter().map(|(name, number)| (name, number.to_string())));
+        cargo.envs(variables.iter().map(|(name, number)| (name, number.to_string())));
         workspace::run(&mut cargo)?;
     }
     Ok(())

@@ -32,28 +32,35 @@ pub(crate) fn notices(workspace: &Workspace) -> Result<String> {
     )?);
     let mut cargo = workspace.cargo(&["metadata", "--locked", "--format-version=1"]);
     let metadata: Value = workspace::answer(&mut cargo).context("cargo metadata fails")?.parse()?;
+
     let mut notices =
         "RegionScope contains these crates. Their licence files follow.\n\n".to_owned();
+    // Each distinct licence text, with the crates that have it.
     let mut texts: BTreeMap<String, Vec<String>> = BTreeMap::new();
     for package in metadata["packages"].as_array().into_iter().flatten() {
         let field = |name: &str| package[name].as_str().unwrap_or_default();
         let name = format!("{} v{}", field("name"), field("version"));
+        // The workspace's own crates have no source.
         if package["source"].is_null() || !linked.contains(&name) {
             continue;
         }
         notices += &format!("{name}: {}, {}\n", field("license"), field("repository"));
         for file in fs::read_dir(Path::new(field("manifest_path")).with_file_name(""))? {
             let file = file?;
-            let upper = file.file_name().to_string_lossy().to_uppercase();
-            if file.path().is_file() && FILE_NAMES.iter().any(|start| upper.starts_with(start)) {
+            let file_name = file.file_name().to_string_lossy().to_uppercase();
+            if file.path().is_file()
+                && FILE_NAMES.iter().any(|prefix| file_name.starts_with(prefix))
+            {
                 let text = String::from_utf8_lossy(&fs::read(file.path())?).into_owned();
                 texts.entry(text).or_default().push(name.clone());
             }
         }
     }
+
     ensure!(!texts.is_empty(), "no dependency has a licence file");
-    notices
-        .extend(texts.iter().map(|(text, names)| format!("\n==== {}\n\n{text}", names.join(", "))));
+    for (text, names) in &texts {
+        notices += &format!("\n==== {}\n\n{text}", names.join(", "));
+    }
     Ok(notices)
 }
 

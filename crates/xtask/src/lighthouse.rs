@@ -1,6 +1,5 @@
-//! `cargo xtask lighthouse`: how Lighthouse judges the front page, on a desktop and on a phone.
-//! Its scores of speed vary with the machine and what else that does: they are printed, and no
-//! test.
+//! `cargo xtask lighthouse`: Lighthouse's scores for the front page, on a desktop and on a phone.
+//! The performance scores vary with the machine and its load, so they are printed and never fail.
 
 use std::path::PathBuf;
 
@@ -15,24 +14,25 @@ use crate::{
 /// The version of the npm package `lighthouse`.
 const LIGHTHOUSE: &str = "13.5.0";
 
-/// The presets: what each is called, its flag, and what the design asks of its speed.
+/// The presets: each with its name, its flags, and the target for its performance score.
 const PRESETS: [(&str, &[&str], u32); 2] =
     [("desktop", &["--preset=desktop"], 98), ("mobile", &[], 95)];
 
+/// The target for the total blocking time.
 const BLOCKING_MS: u32 = 200;
 
-/// Runs of each preset: the scores of speed vary by several hundredths from one to the next.
+/// Runs of each preset: the performance score varies by several hundredths from run to run.
 const RUNS: usize = 5;
 
-/// Categories by Lighthouse's names; all but the first shall reach 100.
+/// Categories by Lighthouse's names; the target is 100 for all but the first.
 const CATEGORIES: [&str; 4] = ["performance", "accessibility", "best-practices", "seo"];
 
-/// Serves `dist/` and prints its scores beside what they should be.
+/// Serves `dist/`, and prints the median of each score beside its target.
 pub(crate) fn run(workspace: &Workspace) -> Result<()> {
     browsers::chromium(workspace)?;
     browsers::npm(workspace)?;
     let package = npm::package(workspace, "lighthouse", LIGHTHOUSE)?;
-    let judge = Judge {
+    let runner = Judge {
         node: workspace::on_path(&["node"]).context("no node on the PATH")?,
         script: package.join("cli").join("index.js"),
         chromium: browsers::chromium_program().context("no Chromium on the PATH")?,
@@ -41,24 +41,27 @@ pub(crate) fn run(workspace: &Workspace) -> Result<()> {
             response.compressed_for(request)
         })?,
     };
+
     println!("{:<10}{:<18}{:>8}{:>8}  of {RUNS}", "preset", "category", "median", "asked");
-    for (preset, flags, speed) in PRESETS {
-        let reports = (0..RUNS).map(|_| judge.report(workspace, preset, flags));
+    for (preset, flags, performance_target) in PRESETS {
+        let reports = (0..RUNS).map(|_| runner.report(workspace, preset, flags));
         let reports: Vec<Value> = reports.collect::<Result<_>>()?;
-        let row = |name: &str, pointer: &str, factor: f64, asked: u32| {
-            let figure =
-                |it: &Value| Some((it.pointer(pointer)?.as_f64()? * factor).round() as u32);
-            let figures: Option<Vec<u32>> = reports.iter().map(figure).collect();
-            let mut figures = figures.with_context(|| format!("a report lacks {pointer}"))?;
-            figures.sort_unstable();
-            println!("{preset:<10}{name:<18}{:>8}{asked:>8}  {figures:?}", figures[RUNS / 2]);
+        // `pointer` is the JSON pointer to a value in each report, which `factor` scales.
+        let print_row = |name: &str, pointer: &str, factor: f64, target: u32| {
+            let value =
+                |report: &Value| Some((report.pointer(pointer)?.as_f64()? * factor).round() as u32);
+            let values: Option<Vec<u32>> = reports.iter().map(value).collect();
+            let mut values = values.with_context(|| format!("a report lacks {pointer}"))?;
+            values.sort_unstable();
+            println!("{preset:<10}{name:<18}{:>8}{target:>8}  {values:?}", values[RUNS / 2]);
             anyhow::Ok(())
         };
         for category in CATEGORIES {
-            let asked = if category == "performance" { speed } else { 100 };
-            row(category, &format!("/categories/{category}/score"), 100.0, asked)?;
+            let target = if category == "performance" { performance_target } else { 100 };
+            print_row(category, &format!("/categories/{category}/score"), 100.0, target)?;
         }
-        row("blocking time, ms", "/audits/total-blocking-time/numericValue", 1.0, BLOCKING_MS)?;
+        let blocking_time = "/audits/total-blocking-time/numericValue";
+        print_row("blocking time, ms", blocking_time, 1.0, BLOCKING_MS)?;
     }
     println!(
         "the last reports are target/lighthouse-desktop.json and target/lighthouse-mobile.json"
@@ -66,7 +69,7 @@ pub(crate) fn run(workspace: &Workspace) -> Result<()> {
     Ok(())
 }
 
-/// What it takes to have the page judged.
+/// The programs and the server that a run of Lighthouse needs.
 struct Judge {
     node: PathBuf,
     script: PathBuf,
@@ -75,7 +78,7 @@ struct Judge {
 }
 
 impl Judge {
-    /// Lighthouse's report in JSON, from one run.
+    /// Runs Lighthouse once, and returns its JSON report.
     fn report(&self, workspace: &Workspace, preset: &str, flags: &[&str]) -> Result<Value> {
         let report = workspace.target().join(format!("lighthouse-{preset}.json"));
         let mut command = workspace.command(&self.node);

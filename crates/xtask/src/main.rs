@@ -1,7 +1,8 @@
 //! The project's tasks: `cargo xtask serve`, `test`, `build` and the others of [`USAGE`].
 //!
-//! One program in Rust in place of scripts, so that each task is complete wherever rustup and a C
-//! compiler are: it adds the wasm target, binds and optimises the page, and finds the browser.
+//! This is one Rust program instead of scripts, so that each task works wherever rustup and a C
+//! compiler are installed: it adds the wasm target, binds and optimises the page, and finds the
+//! browser. Start reading at [`run`], which dispatches to one module for each task.
 #![expect(clippy::print_stdout, reason = "a task tells its user on the terminal how it goes")]
 
 mod bench;
@@ -76,6 +77,7 @@ fn main() -> ExitCode {
     }
 }
 
+/// Runs the task that the command line names.
 fn run(arguments: &[String]) -> Result<()> {
     let workspace = Workspace::find();
     let words: Vec<&str> = arguments.iter().map(String::as_str).collect();

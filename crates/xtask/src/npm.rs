@@ -1,4 +1,4 @@
-//! Packages from npm, each below the target folder, in one version.
+//! Installs npm packages in pinned versions below the target folder.
 
 use std::{
     fs,

@@ -1,4 +1,4 @@
-//! Shrinks the page's module with Binaryen's wasm-opt, if there is one to be had.
+//! Shrinks the page's modules with Binaryen's wasm-opt, if it is available.
 
 use std::{ffi::OsString, path::Path, process::Command};
 
@@ -15,9 +15,9 @@ const BINARYEN: &str = "132.0.0";
 /// The oldest wasm-opt on the PATH that is used: older ones are not tested with what rustc writes.
 const OLDEST: u32 = 132;
 
-/// `-O1`, since bytes as brotli sends them are what the first load pays for: with `-Oz` the module
-/// is three parts in a hundred smaller, and one larger once compressed. And what rustc may use in a
-/// module, since binding has removed the section that says so.
+/// `-O1`, because the size after brotli is what counts for the first load: with `-Oz` the module is
+/// 3% smaller, but 1% larger once compressed. The `--enable` flags list the features that rustc may
+/// use, because binding has removed the section that declares them.
 const FLAGS: [&str; 9] = [
     "-O1",
     "--strip-debug",
@@ -30,26 +30,27 @@ const FLAGS: [&str; 9] = [
     "--strip-producers",
 ];
 
-/// The words that start wasm-opt.
+/// The command line that starts wasm-opt: the program, or Node.js and a script.
 pub(crate) struct WasmOpt(Vec<OsString>);
 
 impl WasmOpt {
-    /// Finds or installs wasm-opt. It is optional: without it, this says so.
+    /// Finds or installs wasm-opt. It is optional, so if that fails, this only prints a notice.
     pub(crate) fn find(workspace: &Workspace) -> Option<WasmOpt> {
-        let found = from_path(workspace).or_else(|| from_npm(workspace));
-        if found.is_none() {
+        let wasm_opt = from_path(workspace).or_else(|| from_npm(workspace));
+        if wasm_opt.is_none() {
             println!(
                 "no wasm-opt: the page stays larger than need be; install node with npm, \
                  or Binaryen {OLDEST} or later"
             );
         }
-        found
+        wasm_opt
     }
 
     /// Optimises `module` in place.
     pub(crate) fn optimise(&self, module: &Path) -> Result<()> {
-        let mut command = Command::new(&self.0[0]);
-        command.args(&self.0[1..]).args(FLAGS).arg(module).arg("--output").arg(module);
+        let WasmOpt(words) = self;
+        let mut command = Command::new(&words[0]);
+        command.args(&words[1..]).args(FLAGS).arg(module).arg("--output").arg(module);
         workspace::run(&mut command).context("cannot optimise the page")
     }
 }
@@ -69,8 +70,8 @@ fn from_npm(workspace: &Workspace) -> Option<WasmOpt> {
 /// The wasm-opt on the PATH, if it is recent enough.
 fn from_path(workspace: &Workspace) -> Option<WasmOpt> {
     let program = workspace::on_path(&["wasm-opt"])?;
-    let answer = workspace::answer(workspace.command(&program).arg("--version"))?;
-    let version = version_of(&answer)?;
+    let output = workspace::answer(workspace.command(&program).arg("--version"))?;
+    let version = version_of(&output)?;
     if version < OLDEST {
         println!("the wasm-opt on the PATH is version {version}, too old to be used");
         return None;
@@ -78,9 +79,9 @@ fn from_path(workspace: &Workspace) -> Option<WasmOpt> {
     Some(WasmOpt(vec![program.into()]))
 }
 
-/// The number in an answer such as `wasm-opt version 120 (version_120)`.
-fn version_of(answer: &str) -> Option<u32> {
-    answer.split_whitespace().find_map(|word| word.parse().ok())
+/// The version number in an output such as `wasm-opt version 120 (version_120)`.
+fn version_of(output: &str) -> Option<u32> {
+    output.split_whitespace().find_map(|word| word.parse().ok())
 }
 
 #[cfg(test)]

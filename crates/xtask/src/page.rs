@@ -32,9 +32,10 @@ impl Build<'_> {
 /// Builds the site into `dist/`. The earlier site stays until the build has succeeded.
 pub(crate) fn build(workspace: &Workspace, options: Build) -> Result<()> {
     bundle::add_wasm_target(workspace)?;
-    let _turn = turn(workspace)?;
+    let _lock = turn(workspace)?;
     let [bundle, site] = ["bundle", "site"].map(|name| workspace.target().join(name));
     bundle::build(workspace, options.profile, &bundle)?;
+
     let mut cargo = workspace.cargo(&["build", "--bin", "site"]);
     quiet::run(cargo.args(TESTED), "compiling the site's generator")
         .context("the site generator does not compile")?;
@@ -44,13 +45,14 @@ pub(crate) fn build(workspace: &Workspace, options: Build) -> Result<()> {
     let mut generator = workspace.command(generator);
     quiet::run(generator.args([&bundle, &site]).args(options.address), "writing the pages")
         .context("the site cannot be written")?;
+
     folder::remove(&workspace.dist())?;
-    // A target folder on another disk cannot be moved from.
+    // Renaming fails if the target folder is on another disk.
     fs::rename(&site, workspace.dist()).or_else(|_| folder::copy(&site, &workspace.dist()))
 }
 
-/// Waits until nobody else builds the page, or copies it: `serve` in one terminal and `test` in
-/// another take turns, until what this returns is dropped.
+/// Takes the lock on building and copying the page, which lasts until the file is dropped. It lets
+/// `serve` in one terminal and `test` in another take turns.
 fn turn(workspace: &Workspace) -> Result<File> {
     let lock = workspace.target().join("page.lock");
     let lock = File::create(&lock).with_context(|| format!("cannot write {}", lock.display()))?;
@@ -58,13 +60,14 @@ fn turn(workspace: &Workspace) -> Result<File> {
     Ok(lock)
 }
 
-/// Copies `dist/`, which `serve` may build anew, and returns the copy. With a profile for `probes`,
-/// it adds the module that only tests and benches load.
+/// Copies `dist/`, which `serve` may rebuild at any time, and returns the copy's path. If `probes`
+/// names a profile, it adds the module that only tests and benches load.
 pub(crate) fn copy_for_tests(workspace: &Workspace, probes: Option<Profile>) -> Result<PathBuf> {
-    let _turn = turn(workspace)?;
+    let _lock = turn(workspace)?;
     let site = workspace.target().join("tested");
     folder::remove(&site)?;
     folder::copy(&workspace.dist(), &site)?;
+
     let Some(profile) = probes else { return Ok(site) };
     let probes = site.join("lab").join(PROBES);
     bundle::modules(workspace, profile, &[PROBES], &probes)?;
@@ -77,7 +80,7 @@ window.probes = probes;
     Ok(site)
 }
 
-/// The policy of a strict host. The site has to work under it as well as under its own.
+/// The Content-Security-Policy of a strict host. The site has to work under it, and under its own.
 const HOST_POLICY: &str = "default-src 'self'; \
     script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src 'self' data: blob:; \
     object-src 'none'; base-uri 'self'; form-action 'none'";

@@ -1,4 +1,4 @@
-//! Runs a program without its output, which matters only if it fails.
+//! Runs a program and hides its output, which matters only if it fails.
 
 use std::io::{self, BufRead, BufReader};
 use std::process::Command;
@@ -9,14 +9,14 @@ use anyhow::{Context, Result, bail};
 
 use crate::{stopwatch::Stopwatch, workspace};
 
-/// How often a program that still runs says how far it is.
+/// How often the progress of a running program is printed.
 const SIGN_OF_LIFE: Duration = Duration::from_secs(30);
 
 /// The first words of Cargo's lines about its progress.
 const PROGRESS: [&str; 6] =
     ["Compiling", "Checking", "Documenting", "Downloading", "Downloaded", "Blocking"];
 
-/// How a program has ended, and the lines of both its outputs.
+/// A finished program's result, with the lines of its stdout and stderr.
 pub(crate) struct Ended {
     pub(crate) is_success: bool,
     pub(crate) lines: Vec<String>,
@@ -33,44 +33,51 @@ impl Ended {
     }
 }
 
-/// Like [`capture`], but prints the output and errors if the program fails.
-pub(crate) fn run(command: &mut Command, doing: &str) -> Result<Vec<String>> {
-    let ended = capture(command, doing)?;
-    if !ended.is_success {
-        ended.print();
+/// Like [`capture`], but if the program fails, prints its output and returns an error.
+pub(crate) fn run(command: &mut Command, activity: &str) -> Result<Vec<String>> {
+    let output = capture(command, activity)?;
+    if !output.is_success {
+        output.print();
         bail!("{} failed", workspace::words(command));
     }
-    Ok(ended.lines)
+    Ok(output.lines)
 }
 
-/// Runs a program to its end. Now and then it says what it is `doing`, and how far that is.
-pub(crate) fn capture(command: &mut Command, doing: &str) -> Result<Ended> {
+/// Runs a program to its end and collects its output. Every 30 s, it prints `activity` (such as
+/// "linting") with the progress so far.
+pub(crate) fn capture(command: &mut Command, activity: &str) -> Result<Ended> {
     let (output, writer) = io::pipe()?;
     let child = command.stdout(writer.try_clone()?).stderr(writer).spawn();
-    // The command holds the pipe open until it gets other outputs.
+    // `command` keeps its copies of the pipe's writer open, so replace them: else there is no EOF.
     command.stdout(io::stdout()).stderr(io::stderr());
     let mut child = child.with_context(|| format!("cannot start {}", workspace::words(command)))?;
 
+    // A thread reads the lines, so that this one can wait for them with a timeout.
     let (sender, receiver) = mpsc::channel();
     thread::spawn(move || {
         for line in BufReader::new(output).split(b'\n').map_while(Result::ok) {
             let _unread = sender.send(String::from_utf8_lossy(&line).into_owned());
         }
     });
-    let (watch, mut lines, mut due) = (Stopwatch::start(), Vec::new(), SIGN_OF_LIFE);
+
+    let stopwatch = Stopwatch::start();
+    let mut lines = Vec::new();
+    let mut next_report = SIGN_OF_LIFE;
     loop {
-        match receiver.recv_timeout(due.saturating_sub(watch.elapsed())) {
+        match receiver.recv_timeout(next_report.saturating_sub(stopwatch.elapsed())) {
             Ok(line) => lines.push(line),
             Err(RecvTimeoutError::Disconnected) => break,
             Err(RecvTimeoutError::Timeout) => {
-                println!("   {watch} {doing}{}", how_far(&lines));
-                due += SIGN_OF_LIFE;
+                println!("   {stopwatch} {activity}{}", how_far(&lines));
+                next_report += SIGN_OF_LIFE;
             }
         }
     }
     Ok(Ended { is_success: child.wait()?.success(), lines })
 }
 
+/// The progress that the output so far shows: the number of passed tests, or else the crate that
+/// Cargo is working on. Empty if it shows neither.
 fn how_far(lines: &[String]) -> String {
     let passed = lines.iter().filter(|line| is_passed_test(line)).count();
     if 0 < passed {

@@ -31,7 +31,8 @@ pub(crate) fn report(workspace: &Workspace) -> Result<()> {
 /// The download size of the front page without WebAssembly, which it loads after its first picture.
 pub(crate) fn first_picture(workspace: &Workspace) -> Result<String> {
     compressed(workspace, FRONT, |path| {
-        Path::new(path).extension().is_none_or(|it| it != "wasm") && !path.starts_with(LIBRARY)
+        let is_wasm = Path::new(path).extension().is_some_and(|extension| extension == "wasm");
+        !is_wasm && !path.starts_with(LIBRARY)
     })
 }
 
@@ -45,12 +46,14 @@ fn download(workspace: &Workspace, page: &str) -> Result<String> {
     compressed(workspace, page, |path| !path.starts_with(ON_DEMAND))
 }
 
-/// The size of a page and the assets that count, with brotli, in kilobytes of 1000 bytes.
-fn compressed(workspace: &Workspace, page: &str, counts: fn(&str) -> bool) -> Result<String> {
+/// The size after brotli of a page and of those of its assets that `is_counted` accepts, in
+/// kilobytes of 1000 bytes.
+fn compressed(workspace: &Workspace, page: &str, is_counted: fn(&str) -> bool) -> Result<String> {
     let site = workspace.dist();
     let build: Value = serde_json::from_slice(&fs::read(site.join("build.json"))?)?;
     let assets = build["pages"][page].as_array().with_context(|| format!("no page {page}"))?;
-    let assets = assets.iter().filter_map(Value::as_str).filter(|path| counts(path));
+    let assets = assets.iter().filter_map(Value::as_str).filter(|path| is_counted(path));
+
     let mut cargo = workspace.cargo(&["run", "--quiet", "--package", "xtask"]);
     // brotli's code is generic, so it is compiled as part of this package.
     cargo.arg("--config=profile.dev.package.xtask.opt-level=2");

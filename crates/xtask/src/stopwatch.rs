@@ -1,4 +1,4 @@
-//! Tells how long a task has taken.
+//! Measures how long a task takes.
 #![expect(clippy::disallowed_types, reason = "these times are told, and no result depends on them")]
 
 use std::fmt::{self, Display};

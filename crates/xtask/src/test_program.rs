@@ -25,7 +25,7 @@ pub(crate) struct TestProgram {
 #[derive(Debug, Default, PartialEq)]
 pub(crate) struct Counts {
     pub(crate) passed: usize,
-    /// The names of those that have failed.
+    /// The names of the failed tests.
     pub(crate) failed: Vec<String>,
 }
 
@@ -35,6 +35,7 @@ impl TestProgram {
         let mut cargo =
             workspace.cargo(&["test", "--no-run", "--message-format=json-render-diagnostics"]);
         let lines = quiet::run(cargo.args(selection), "compiling the tests")?;
+
         let mut programs = Vec::new();
         for line in lines.iter().filter(|line| quiet::is_message(line)) {
             let message: Value = line.parse().context("Cargo's message is no JSON")?;
@@ -66,21 +67,23 @@ impl TestProgram {
 }
 
 impl Counts {
-    /// Runs a command that prints as Rust's test programs do, and shows its output if it fails.
-    pub(crate) fn of(command: &mut Command, doing: &str) -> Result<Counts> {
-        let ended = quiet::capture(command, doing)?;
-        let counts = Counts::read(&ended);
-        if !ended.is_success {
-            ended.print();
-            // An abort names no test.
+    /// Runs a command whose output has the format of Rust's test programs, and counts its tests.
+    /// Prints the output if it fails. `activity` is for the progress line.
+    pub(crate) fn of(command: &mut Command, activity: &str) -> Result<Counts> {
+        let output = quiet::capture(command, activity)?;
+        let counts = Counts::read(&output);
+        if !output.is_success {
+            output.print();
+            // A program that aborts reports no failed test, but must still count as a failure.
             ensure!(!counts.failed.is_empty(), "{} failed", workspace::words(command));
         }
         Ok(counts)
     }
 
-    fn read(ended: &Ended) -> Counts {
+    /// Counts from lines such as `test result: ok. 12 passed; …` and `test NAME ... FAILED`.
+    fn read(output: &Ended) -> Counts {
         let mut counts = Counts::default();
-        for line in &ended.lines {
+        for line in &output.lines {
             if let Some(result) = line.strip_prefix("test result: ") {
                 let passed = result.split(' ').nth(1).and_then(|word| word.parse().ok());
                 counts.passed += passed.unwrap_or(0);

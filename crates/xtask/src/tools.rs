@@ -9,14 +9,17 @@ use crate::workspace::{self, Workspace};
 
 /// Finds a program on the PATH, or installs this version below the target folder.
 ///
-/// To compile one takes minutes, so conda-forge's build is preferred where micromamba is at hand.
+/// Compiling takes minutes, so conda-forge's build is preferred if micromamba is installed.
 pub(crate) fn provide(workspace: &Workspace, name: &str, version: &str) -> Result<PathBuf> {
     if let Some(program) = workspace::on_path(&[name]) {
         return Ok(program);
     }
     let root = workspace.target().join(format!("{name}-{version}"));
     let program = root.join("bin").join(name);
-    if let Some(micromamba) = workspace::on_path(&["micromamba"]).filter(|_| !program.is_file()) {
+
+    if !program.is_file()
+        && let Some(micromamba) = workspace::on_path(&["micromamba"])
+    {
         println!("   installing {name} {version} from conda-forge");
         let mut create = workspace.command(micromamba);
         create.args(["create", "--quiet", "--yes", "--override-channels", "--channel=conda-forge"]);
@@ -25,6 +28,7 @@ pub(crate) fn provide(workspace: &Workspace, name: &str, version: &str) -> Resul
             println!("{error:#}");
         }
     }
+
     if !program.is_file() {
         println!("   building {name} {version} from crates.io");
         let mut cargo = workspace.cargo(&["install", name, "--locked", "--version", version]);

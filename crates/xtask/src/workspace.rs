@@ -1,4 +1,4 @@
-//! Where things are in the project, and how a task runs other programs.
+//! The project's folders, and helpers that run other programs.
 
 use std::{
     env,
@@ -26,7 +26,8 @@ impl Workspace {
             .nth(2)
             .expect("xtask lies two folders below the workspace's root")
             .to_path_buf();
-        let target = env::var_os("CARGO_TARGET_DIR").map_or(root.join("target"), |t| root.join(t));
+        let target =
+            env::var_os("CARGO_TARGET_DIR").map_or(root.join("target"), |folder| root.join(folder));
         Workspace { root, target }
     }
 
@@ -35,7 +36,7 @@ impl Workspace {
         &self.root
     }
 
-    /// Cargo's target folder; what tasks keep between runs lies there too.
+    /// Cargo's target folder, where the tasks also keep their files between runs.
     pub(crate) fn target(&self) -> &Path {
         &self.target
     }
@@ -45,11 +46,11 @@ impl Workspace {
         self.root.join("dist")
     }
 
-    /// The cargo that runs this task, in the workspace's root.
+    /// A command for the Cargo that runs this task, in the workspace's root.
     pub(crate) fn cargo(&self, arguments: &[&str]) -> Command {
         let mut cargo = self.command(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
-        // These describe xtask. Build scripts that watch them would run again whenever Cargo is
-        // called in another way.
+        // These variables describe the package xtask. If they were passed on, build scripts that
+        // watch them would run again whenever Cargo is called in another way.
         for (name, _) in env::vars_os() {
             let name = name.to_string_lossy();
             if name.starts_with("CARGO_PKG_") || name.starts_with("CARGO_MANIFEST_") {
@@ -60,7 +61,7 @@ impl Workspace {
         cargo
     }
 
-    /// `program`, to be run in the workspace's root, never asking anything of a terminal.
+    /// A command for `program` that runs in the workspace's root, with an empty stdin.
     pub(crate) fn command(&self, program: impl AsRef<OsStr>) -> Command {
         let mut command = Command::new(program);
         command.current_dir(&self.root).stdin(Stdio::null());
@@ -68,7 +69,7 @@ impl Workspace {
     }
 }
 
-/// Runs `command` to its end with its output on ours. Errors if it cannot start or fails.
+/// Runs `command` to its end, with its output visible. Errors if it cannot start or fails.
 pub(crate) fn run(command: &mut Command) -> Result<()> {
     let status = command.status().with_context(|| format!("cannot start {}", words(command)))?;
     if !status.success() {
@@ -77,13 +78,13 @@ pub(crate) fn run(command: &mut Command) -> Result<()> {
     Ok(())
 }
 
-/// What `command` prints, or nothing where it is missing or fails.
+/// Runs `command` and returns its stdout; `None` if it cannot start or fails.
 pub(crate) fn answer(command: &mut Command) -> Option<String> {
     let output = command.output().ok().filter(|output| output.status.success())?;
     String::from_utf8(output.stdout).ok()
 }
 
-/// The first of `programs` that lies on the PATH.
+/// The path of the first of `programs` that is on the PATH.
 pub(crate) fn on_path(programs: &[&str]) -> Option<PathBuf> {
     let folders = env::var_os("PATH")?;
     let candidates = |name: &&str| -> Vec<PathBuf> {

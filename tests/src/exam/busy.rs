@@ -21,7 +21,8 @@ pub const HEALTHY: &str = "a healthy busy cluster is healthy";
 /// Diagnoses the case of a seed at a random moment. Its faults are at least 70 s old by then, and
 /// cut links and lagging stores 11 minutes: PD's answers show neither sooner.
 pub fn examine(seed: u64, score: &mut Score) {
-    let (case, mut prng) = (Case::of(seed), Prng::new(seed ^ 0xB5));
+    let case = Case::of(seed);
+    let mut prng = Prng::new(seed ^ 0xB5);
     let mut run = case.run();
     let mut lines = Vec::new();
     if prng.once_in(3) {
@@ -107,7 +108,7 @@ fn work(case: &Case, prng: &mut Prng) -> String {
     }
 }
 
-/// What a finding must never advise.
+/// Describes a finding's advice if it is of a kind that must never be given.
 fn harm(run: &Run, finding: &Finding) -> Option<String> {
     let cluster = cluster(run);
     let is_cut = cluster.faults().iter().any(|fault| matches!(fault, Fault::Cut(_)));

@@ -1,6 +1,6 @@
 //! Random clusters, each with one injected fault or none.
 
-use scenario::Run;
+use scenario::{ClusterConfig, Run};
 use sim::Release;
 use sim::health::Code;
 use sim::prng::Prng;
@@ -20,7 +20,7 @@ const RELEASES: [Release; 8] = [
     Release::V8_5_8,
 ];
 
-/// The kind of fault that only the saved files have. The simulated PD's members have all started.
+/// A kind of fault that is only in the saved files: all members of the simulated PD have started.
 const UNSTARTED: &str = "a PD member has never started";
 
 /// A cluster, and what happens to it.
@@ -49,13 +49,16 @@ impl Case {
         let table = |nth| (format!("db.t{nth}"), prng.between(0, tiflash.len() as u64));
         let tables: Vec<(String, u64)> = (1..=2).map(table).collect();
         let has_zones = prng.once_in(2);
+
         let mut setup = Vec::new();
         for id in &tikv {
             let zone = if has_zones { format!(" zone z{}", id % 3) } else { String::new() };
             // The last store may share its machine with the first.
-            let address = match *id == tikv.len() as u64 && prng.once_in(3) {
-                true => "10.0.0.1:20161".to_owned(),
-                false => format!("10.0.0.{id}:20160"),
+            let shares_machine = *id == tikv.len() as u64 && prng.once_in(3);
+            let address = if shares_machine {
+                "10.0.0.1:20161".to_owned()
+            } else {
+                format!("10.0.0.{id}:20160")
             };
             setup.push(format!("store {id} tikv{zone} address {address}"));
         }
@@ -70,10 +73,14 @@ impl Case {
             };
             setup.push(format!("table {name}{tiflash} regions {}", prng.between(1, 3)));
         }
+
         let mut lines: Vec<String> =
             ["load all 1/s", "wait 12s", "load off"].map(str::to_owned).into();
-        lines.extend(has_zones.then(|| "pd-ctl config set location-labels zone".to_owned()));
-        let (release, setup) = (prng.one_of(&RELEASES), setup.join("\n"));
+        if has_zones {
+            lines.push("pd-ctl config set location-labels zone".to_owned());
+        }
+        let release = prng.one_of(&RELEASES);
+        let setup = setup.join("\n");
         let mut case = Case {
             name: String::new(),
             expected: &[],
@@ -85,14 +92,17 @@ impl Case {
             setup,
             lines,
         };
-        let (kind, expected, lines) = match prng.once_in(4) {
-            _ if seed % 10 == 3 => case.fault_beside_raft(&mut prng),
-            _ if seed % 10 == 6 => case.quiet_fault(&mut prng),
-            true => case.routine(&mut prng),
-            false => std::iter::repeat_with(|| case.fault(&mut prng, has_zones))
-                .flatten()
-                .next()
-                .expect("it repeats"),
+
+        let is_routine = prng.once_in(4);
+        let (kind, expected, lines) = match seed % 10 {
+            3 => case.fault_beside_raft(&mut prng),
+            6 => case.quiet_fault(&mut prng),
+            _ if is_routine => case.routine(&mut prng),
+            _ => loop {
+                if let Some(injection) = case.fault(&mut prng, has_zones) {
+                    break injection;
+                }
+            },
         };
         case.lines.extend(lines.split("; ").map(str::to_owned));
         case.lines.push("wait 70s".to_owned());
@@ -101,10 +111,12 @@ impl Case {
 
     /// The cluster after the fault has settled.
     pub fn run(&self) -> Run {
-        let worlds = [(Some(self.release), self.release.knobs())];
+        let worlds = [ClusterConfig::from_release(self.release)];
         let run = Run::new(cluster_of("exam", &self.setup), &worlds, Some(self.seed));
         let mut run = run.expect("the cluster is whole");
-        self.lines.iter().for_each(|line| drop(type_line(&mut run, line)));
+        for line in &self.lines {
+            type_line(&mut run, line);
+        }
         run
     }
 
@@ -113,7 +125,7 @@ impl Case {
         usize::from(self.name.ends_with(UNSTARTED))
     }
 
-    /// What the tools print of its cluster now.
+    /// The tools' current output for the case's cluster, with the unstarted member of PD added.
     pub fn files(&self, run: &mut Run) -> Vec<(String, String)> {
         let mut files = operator::files(run);
         let member = r#"[{"name":"","member_id":7,"client_urls":null,"health":false},"#;
@@ -133,7 +145,8 @@ impl Case {
     /// Commands that give PD work, with `; ` between them. They end before PD has done it.
     pub fn work(&self, prng: &mut Prng) -> String {
         let stores = prng.some_of(&self.tikv, 2);
-        let (a, b) = (stores[0], stores[1]);
+        let a = stores[0];
+        let b = stores[1];
         match prng.between(0, 2) {
             0 => format!("pd-ctl store delete {a}; wait 1s"),
             1 => format!("ALTER TABLE db.t1 SET TIFLASH REPLICA {}; wait 1s", prng.between(1, 2)),
@@ -155,9 +168,10 @@ impl Case {
         ("no fault", &[], lines)
     }
 
-    /// A fault of PD's members or of a store's machine. They take turns, in every tenth seed.
+    /// A fault of PD's members or of a store's machine. Every tenth seed has the next kind.
     fn fault_beside_raft(&self, prng: &mut Prng) -> Injection {
-        let (store, members) = (prng.one_of(&self.tikv), prng.some_of(&[1, 2, 3], 2));
+        let store = prng.one_of(&self.tikv);
+        let members = prng.some_of(&[1, 2, 3], 2);
         match self.seed / 10 % 4 {
             0 => (
                 "a PD member is lost",
@@ -178,7 +192,7 @@ impl Case {
         }
     }
 
-    /// A fault beside which every store is Up and every Region complete. They take turns, too.
+    /// A fault that leaves every store Up and every Region complete. The kinds come in turn.
     fn quiet_fault(&self, prng: &mut Prng) -> Injection {
         let store = prng.one_of(&self.tikv);
         match self.seed / 10 % 3 {

@@ -26,6 +26,7 @@ pub fn check(case: &Case, mut run: Run, prng: &mut Prng, score: &mut Score) {
     let count = prng.between(1, 2);
     let list = |ids: Vec<u64>| ids.iter().map(u64::to_string).collect::<Vec<_>>().join(",");
     let stop = |line: String| (line.clone(), line, Goal::Nothing);
+    // `asked` is the command given to `--before`; `typed` has its effect on the cluster.
     let (asked, typed, goal) = match prng.between(0, 6) {
         nth @ 1..=3 if case.expected == [Code::PdMemberDown] => {
             (format!("restart host pd-{nth}"), format!("stop pd {nth}"), Goal::Nothing)
@@ -35,13 +36,14 @@ pub fn check(case: &Case, mut run: Run, prng: &mut Prng, score: &mut Score) {
         // Service has to go on while a restart lasts, however long that is.
         2 => (format!("restart store {store}"), format!("stop store {store}"), Goal::Nothing),
         3 => {
-            let is_there =
-                |it: &&sim::raftstore::Store| it.meta().address.starts_with(&format!("{host}:"));
+            let is_on_host = |store: &&sim::raftstore::Store| {
+                store.meta().address.starts_with(&format!("{host}:"))
+            };
             let stores = cluster(&run)
                 .stores()
-                .filter(is_there)
-                .filter(|it| it.is_running())
-                .map(|it| it.id().0);
+                .filter(is_on_host)
+                .filter(|store| store.is_running())
+                .map(|store| store.id().0);
             (
                 format!("restart host {host}"),
                 format!("stop store {}", list(stores.collect())),
@@ -59,6 +61,7 @@ pub fn check(case: &Case, mut run: Run, prng: &mut Prng, score: &mut Score) {
             (line.clone(), line, Goal::Tiflash(table))
         }
     };
+
     let rates = truth::write_rates(&mut run);
     let is_sound = truth::faults(cluster(&run)).is_empty();
     let mut files = case.files(&mut run);
@@ -66,7 +69,8 @@ pub fn check(case: &Case, mut run: Run, prng: &mut Prng, score: &mut Score) {
     files.push(("display.txt".to_owned(), type_line(&mut run, "tiup cluster display prod")));
     let input = operator::read(&files);
     let intent = Intent::parse(&asked, Lang::En).expect("it is one of the commands");
-    let gate = Gate::of(&super::report(&input), &intent);
+    let verdict = Gate::of(&super::report(&input), &intent);
+
     let before = Service::of(cluster(&run));
     let is_pd_out = !cluster(&run).pd().members().has_majority();
     let is_refused = operator::enter(&mut run, &typed).is_err();
@@ -83,31 +87,36 @@ pub fn check(case: &Case, mut run: Run, prng: &mut Prng, score: &mut Score) {
     let all = members.all().count() + case.unstarted_members();
     let is_short = members.has_majority() && 2 * members.running().count() <= all;
     let harm = if is_short { Some("PD loses its majority".to_owned()) } else { harm };
-    let name = || format!("{}: {asked}: {:?}", case.name, gate.reasons.first().map(|it| &it.text));
+
+    let name = || {
+        format!("{}: {asked}: {:?}", case.name, verdict.reasons.first().map(|reason| &reason.text))
+    };
     match harm {
-        Some(harm) if gate.safety == Safety::Safe => {
+        Some(harm) if verdict.safety == Safety::Safe => {
             score.violations.push(format!("{}, but {harm}", name()))
         }
-        Some(_) => score.count("a harmful command is unsafe", gate.safety == Safety::Unsafe, name),
+        Some(_) => {
+            score.count("a harmful command is unsafe", verdict.safety == Safety::Unsafe, name)
+        }
         // In an outage, a command can make things worse without any change that clients notice.
         None if is_refused || !before.is_whole => {}
         // Without PD, clients get no timestamps, so that is an outage too. A store that stops then
         // cannot start again, which no client notices.
         None if is_pd_out => {
             let promise = "a command that clients do not notice is safe while PD is out";
-            score.count(promise, gate.safety == Safety::Safe, name);
+            score.count(promise, verdict.safety == Safety::Safe, name);
         }
         // The health check before a replica change is strict on purpose, as `precheck` is.
         None if matches!(goal, Goal::Tiflash(_)) && !is_sound => {
             let promise = "a harmless replica change in a faulty cluster is safe";
-            score.count(promise, gate.safety == Safety::Safe, name);
+            score.count(promise, verdict.safety == Safety::Safe, name);
         }
-        None => score.count("a harmless command is safe", gate.safety == Safety::Safe, name),
+        None => score.count("a harmless command is safe", verdict.safety == Safety::Safe, name),
     }
 }
 
-/// Whether a table takes fewer writes than before. It has at most three Regions, and one that
-/// stalls takes a third of them.
+/// Describes the stall if a table takes fewer writes than before. A table has at most three
+/// Regions, so one that stalls costs a third of its writes.
 fn stall(run: &mut Run, before: &BTreeMap<String, u64>) -> Option<String> {
     let now = truth::write_rates(run);
     let is_slower = |(table, rate): (&String, &u64)| 6 * now.get(table).unwrap_or(&0) < 5 * rate;
@@ -122,31 +131,36 @@ enum Goal {
 }
 
 impl Goal {
-    /// The harm that the command has done; not reaching its goal is one.
+    /// Waits for the command's goal, and describes the harm that it has done. Missing the goal
+    /// counts as harm.
     fn harm(&self, run: &mut Run, before: &Service, is_refused: bool) -> Option<String> {
         // The answer says that a setting would delay the command, and that is no harm.
         if !matches!(self, Goal::Nothing) {
             type_line(run, "pd-ctl config set halt-scheduling false");
             type_line(run, "pd-ctl config set replica-schedule-limit 64");
         }
+
         let (wait, leaving) = match self {
             Goal::Nothing => (None, None),
             Goal::Tombstone(store) => (Some(format!("store {store} is Tombstone")), Some(*store)),
             Goal::Tiflash(table) => (Some(format!("progress {table} at least 100")), None),
         };
         type_line(run, "wait 1m");
-        if let Some(wait) = wait.filter(|_| !is_refused) {
+        if !is_refused && let Some(wait) = wait {
             type_line(run, &format!("wait until {wait} for at most 10m"));
             type_line(run, "wait 30s");
         }
+
         let cluster = cluster(run);
         let is_missed = match self {
             Goal::Nothing => false,
-            Goal::Tombstone(store) => {
-                cluster.pd().stores().get(store).is_some_and(|it| it.state != StoreState::Tombstone)
-            }
+            Goal::Tombstone(store) => cluster
+                .pd()
+                .stores()
+                .get(store)
+                .is_some_and(|record| record.state != StoreState::Tombstone),
             Goal::Tiflash(table) => {
-                cluster.tidb().table(table).is_some_and(|it| it.awaits_tiflash())
+                cluster.tidb().table(table).is_some_and(|table| table.awaits_tiflash())
             }
         };
         let harm = before.harm(cluster, &BTreeSet::from_iter(leaving), false);

@@ -1,5 +1,6 @@
-//! The simulation examines the diagnosis. It prints what an operator's tools would print, has that
-//! text alone diagnosed, types the advice into the same cluster, and checks each promise.
+//! Tests the diagnosis against the simulation: prints what an operator's tools would print,
+//! diagnoses that text alone, types the advice into the same cluster, and checks each *promise*, a
+//! property that the diagnosis should have. A *sound* cluster has no [`truth::faults`].
 //!
 //! The truth comes from reads, writes and the stores' own state ([`truth`]), never from the rules.
 
@@ -34,7 +35,7 @@ const ROUNDS: usize = 3;
 /// The promise about the steps of cures.
 pub const SAFE_STEP: &str = "a step of a cure is not unsafe by --before";
 
-/// The promise of the second judge.
+/// The promise that the verdict agrees with the alerts.
 pub const ALERTED: &str = "a cluster with an alert is not healthy";
 
 /// How often each promise was kept, and everything that must never happen.
@@ -50,8 +51,11 @@ impl Score {
     /// Notes whether a promise was kept in a case.
     pub fn count(&mut self, promise: &'static str, is_kept: bool, case: impl FnOnce() -> String) {
         let (kept, missed) = self.rates.entry(promise).or_default();
-        *kept += usize::from(is_kept);
-        missed.extend((!is_kept).then(case));
+        if is_kept {
+            *kept += 1;
+        } else {
+            missed.push(case());
+        }
     }
 
     /// The share of the cases in which a promise was kept, in percent; 0 if it was never tried.
@@ -78,7 +82,7 @@ pub fn diagnose(run: &mut Run) -> (Health, Vec<Finding>) {
     (report.health, report.findings)
 }
 
-/// The second judge: the verdict on this moment must not be `healthy` while an alert fires.
+/// Checks the verdict against the alerts: it must not be `healthy` while an alert fires.
 pub fn judge_by_alerts(run: &mut Run, health: Health, name: &str, score: &mut Score) {
     if truth::alerts(cluster(run)).is_empty() {
         return;
@@ -118,38 +122,48 @@ pub fn treat(run: &mut Run, name: &str, score: &mut Score) -> Result<usize, Stri
     Err(trouble.unwrap_or_default())
 }
 
-/// Follows one diagnosis, and checks the promises that hold at any moment: no cure for a sound
-/// cluster, and no harm that was not announced. Returns what is wrong afterwards.
+/// Diagnoses once and follows the cures. Checks the promises that always hold: no cure for a sound
+/// cluster, and no harm that was not announced. Returns what is still wrong afterwards.
 pub fn treat_once(run: &mut Run, name: &str, score: &mut Score) -> Option<String> {
     let before = Service::of(cluster(run));
     let is_sound = truth::faults(cluster(run)).is_empty();
     let (health, findings) = diagnose(run);
     judge_by_alerts(run, health, name, score);
+
     let mut cures: Vec<&Cure> = Vec::new();
     for cure in findings.iter().filter_map(|finding| choose(run, finding)) {
         // Two findings can have one cure, and one that gives up stores outdates the others.
-        let is_next = cures.iter().all(|it| it.steps != cure.steps && it.gives_up.is_empty());
-        cures.extend(is_next.then_some(cure));
+        if cures.iter().all(|earlier| earlier.steps != cure.steps && earlier.gives_up.is_empty()) {
+            cures.push(cure);
+        }
     }
     let steps = || cures.iter().flat_map(|cure| &cure.steps);
-    let change = steps().find(|step| changes(step));
+    let first_change = steps().find(|step| changes(step));
     if is_sound {
-        score.violations.extend(change.map(|it| format!("{name}: {it:?} for a sound cluster")));
+        if let Some(step) = first_change {
+            score.violations.push(format!("{name}: {step:?} for a sound cluster"));
+        }
         return None;
     }
-    let errors =
-        Vec::from_iter(cures.iter().filter_map(|cure| follow(run, cure, name, score).err()));
+
+    let errors: Vec<String> =
+        cures.iter().filter_map(|cure| follow(run, cure, name, score).err()).collect();
     let advice = format!("{:?} {errors:?}", codes(&findings));
     let faults = settle(run);
+
+    // Only a cure that changes something can be blamed for harm.
     let announced = cures.iter().flat_map(|cure| &cure.gives_up).copied().collect();
     let is_reset = steps().any(|step| matches!(step, PlannedCommand::RemoveTiflashReplicas(_)));
-    let harm = before.harm(cluster(run), &announced, is_reset).filter(|_| change.is_some());
-    score.violations.extend(harm.map(|harm| format!("{name}: {harm} after {advice}")));
+    if let Some(harm) = before.harm(cluster(run), &announced, is_reset)
+        && first_change.is_some()
+    {
+        score.violations.push(format!("{name}: {harm} after {advice}"));
+    }
     (!faults.is_empty()).then(|| format!("{advice} leave {faults:?}"))
 }
 
-/// Types a cure. Before each step that `--before` knows, it asks in the state that the earlier
-/// steps have left: a step may be unsafe only if the cure says what it gives up.
+/// Types a cure. Each step that `--before` knows is first checked with it, in the state that the
+/// earlier steps have left: a step may be unsafe only if the cure announces what it gives up.
 fn follow(run: &mut Run, cure: &Cure, name: &str, score: &mut Score) -> Result<(), String> {
     for step in &cure.steps {
         // These notes say that Regions, or queries on TiFlash, are unavailable meanwhile. Lost
@@ -164,11 +178,11 @@ fn follow(run: &mut Run, cure: &Cure, name: &str, score: &mut Score) -> Result<(
                     | Task::Reload(Engine::TiFlash, _)
             )
         );
-        if let (Ok(intent), false) = (Intent::parse(&step.command(), Lang::En), is_announced) {
+        if !is_announced && let Ok(intent) = Intent::parse(&step.command(), Lang::En) {
             let input = operator::read(&operator::files(run));
-            let gate = Gate::of(&report(&input), &intent);
-            score.count(SAFE_STEP, gate.safety != Safety::Unsafe, || {
-                format!("{name}: {}: {}", gate.command, gate.reasons[0].text)
+            let verdict = Gate::of(&report(&input), &intent);
+            score.count(SAFE_STEP, verdict.safety != Safety::Unsafe, || {
+                format!("{name}: {}: {}", verdict.command, verdict.reasons[0].text)
             });
         }
         operator::follow(run, std::slice::from_ref(step))?;
@@ -182,21 +196,30 @@ pub fn wait_out(case: &Case, mut run: Run, prng: &mut Prng, score: &mut Score) {
     let work = case.work(prng);
     work.split("; ").for_each(|line| drop(type_line(&mut run, line)));
     let (_, findings) = diagnose(&mut run);
-    let is_promised =
-        |it: &&Finding| it.prognosis == Prognosis::ByItself && it.code.severity() != Severity::Note;
-    let promised: Vec<Code> = findings.iter().filter(is_promised).map(|it| it.code).collect();
+    let is_promised = |finding: &&Finding| {
+        finding.prognosis == Prognosis::ByItself && finding.code.severity() != Severity::Note
+    };
+    let promised: Vec<Code> =
+        findings.iter().filter(is_promised).map(|finding| finding.code).collect();
     if promised.is_empty() {
         return;
     }
+
     settle(&mut run);
     let (_, later) = diagnose(&mut run);
-    let left = later.iter().find(|finding| promised.contains(&finding.code));
-    score.count("a finding ends by itself if it says so", left.is_none(), || {
-        format!("{}: {work}: {:?} stays, in {:?}", case.name, left.map(|it| it.code), codes(&later))
+    let remaining = later.iter().find(|finding| promised.contains(&finding.code));
+    score.count("a finding ends by itself if it says so", remaining.is_none(), || {
+        format!(
+            "{}: {work}: {:?} stays, in {:?}",
+            case.name,
+            remaining.map(|finding| finding.code),
+            codes(&later)
+        )
     });
 }
 
-/// The cure that an operator takes, who knows which disks are lost.
+/// The cure that an operator would choose who knows which disks are lost: the first that starts no
+/// store with a lost disk.
 fn choose<'a>(run: &Run, finding: &'a Finding) -> Option<&'a Cure> {
     let is_lost = |id: &_| cluster(run).store(*id).is_none_or(|store| store.has_lost_disk());
     let starts_lost = |step: &PlannedCommand| {
@@ -208,6 +231,7 @@ fn choose<'a>(run: &Run, finding: &'a Finding) -> Option<&'a Cure> {
     finding.cures.iter().find(|cure| !cure.steps.iter().any(starts_lost) && !is_summary(cure))
 }
 
+/// Whether a step changes the cluster, and does not only wait, check or show something.
 pub fn changes(step: &PlannedCommand) -> bool {
     use PlannedCommand::{CheckMount, CheckTable, FindRegion, Save, ShowOperators};
     step.until().is_none()

@@ -1,5 +1,5 @@
-//! How a simulated cluster really is, from reads and the stores' own state. Nothing here uses the
-//! rules of the diagnosis.
+//! The true state of a simulated cluster, from reads and the stores' own state. Nothing here uses
+//! the rules of the diagnosis.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,7 +16,7 @@ use sim::{Cluster, Halt, RegionId, StoreId};
 use crate::console::type_line;
 use crate::operator::cluster;
 
-/// What a cluster does for its clients at one moment.
+/// The service that a cluster gives its clients at one moment.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Service {
     /// The rows of each table that can be read and written.
@@ -35,14 +35,16 @@ impl Service {
     pub fn of(cluster: &Cluster) -> Service {
         let rows = |name: &str, from| cluster.count_rows(name, from)?.ok();
         let tables = || cluster.tidb().tables();
-        let writable = tables().filter(|it| holds(&Condition::Writable(it.name.clone()), cluster));
-        let on_tiflash =
-            tables().filter(|it| it.available && rows(&it.name, ReadFrom::TiFlash).is_some());
+        let writable =
+            tables().filter(|table| holds(&Condition::Writable(table.name.clone()), cluster));
+        let on_tiflash = tables()
+            .filter(|table| table.available && rows(&table.name, ReadFrom::TiFlash).is_some());
         let records = cluster.pd().stores().values();
-        let leaving = records.filter(|it| it.state != StoreState::Up).map(|it| it.meta.id);
+        let leaving =
+            records.filter(|record| record.state != StoreState::Up).map(|record| record.meta.id);
         Service {
             tables: writable
-                .filter_map(|it| Some((it.name.clone(), rows(&it.name, ReadFrom::TiKv)?)))
+                .filter_map(|table| Some((table.name.clone(), rows(&table.name, ReadFrom::TiKv)?)))
                 .collect(),
             on_tiflash: on_tiflash.map(|table| table.name.clone()).collect(),
             is_whole: cluster.leaderless().next().is_none()
@@ -52,8 +54,8 @@ impl Service {
         }
     }
 
-    /// What has become worse since, beyond giving up the `announced` stores, and the TiFlash
-    /// replicas if they are `reset`.
+    /// Describes the first way in which the service has become worse since this snapshot. Giving up
+    /// the `announced` stores does not count, nor do missing TiFlash replicas if they are `reset`.
     pub fn harm(
         &self,
         cluster: &Cluster,
@@ -63,7 +65,8 @@ impl Service {
         let now = Service::of(cluster);
         let unannounced = now.leaving.difference(&self.leaving).find(|id| !announced.contains(id));
         let shrunk = self.tables.iter().find(|(name, rows)| now.tables.get(*name) < Some(rows));
-        let unanswered = self.on_tiflash.difference(&now.on_tiflash).next().filter(|_| !reset);
+        let unanswered =
+            if reset { None } else { self.on_tiflash.difference(&now.on_tiflash).next() };
         let has_lost = now.lost_writes > self.lost_writes && announced.is_empty();
         let harms = [
             unannounced.map(|store| format!("store {store} is given up")),
@@ -91,19 +94,27 @@ pub fn write_rates(run: &mut Run) -> BTreeMap<String, u64> {
 
 /// Everything that keeps a cluster from being sound.
 pub fn faults(cluster: &Cluster) -> Vec<String> {
-    let (pd, service) = (cluster.pd(), Service::of(cluster));
+    let pd = cluster.pd();
+    let service = Service::of(cluster);
     let mut faults = Vec::new();
-    let mut note = |is_fault: bool, what: &dyn Fn() -> String| faults.extend(is_fault.then(what));
+    let mut note = |is_fault: bool, describe: &dyn Fn() -> String| {
+        if is_fault {
+            faults.push(describe());
+        }
+    };
     note(!service.is_whole, &|| "a Region cannot commit".to_owned());
     note(pd.members().stopped().next().is_some(), &|| "a member of PD is stopped".to_owned());
     note(has_slow_disk(cluster), &|| "a disk is slow".to_owned());
     note(pd.recovery().stage().is_running(), &|| "a recovery runs".to_owned());
+
     for table in cluster.tidb().tables() {
-        let (name, wants) = (&table.name, table.replica_count > 0);
+        let name = &table.name;
+        let wants_tiflash = table.replica_count > 0;
         note(!service.tables.contains_key(name), &|| format!("{name} is unavailable"));
-        let lacks = table.awaits_tiflash() || wants && !service.on_tiflash.contains(name);
+        let lacks = table.awaits_tiflash() || wants_tiflash && !service.on_tiflash.contains(name);
         note(lacks, &|| format!("{name} lacks TiFlash"));
     }
+
     note(!cluster.dead_peers().is_empty(), &|| format!("{:?}", cluster.dead_peers()[0]));
     let is_short = |id: &RegionId| {
         cluster.leader_of(*id).is_some_and(|leader| {
@@ -112,29 +123,34 @@ pub fn faults(cluster: &Cluster) -> Vec<String> {
         })
     };
     note(cluster.region_ids().any(|id| is_short(&id)), &|| "a Region lacks voters".to_owned());
-    let is_behind =
-        pd.regions().any(|it| !it.down_peers.is_empty() || !it.pending_peers.is_empty());
+    let is_behind = pd
+        .regions()
+        .any(|region| !region.down_peers.is_empty() || !region.pending_peers.is_empty());
     note(is_behind, &|| "a peer is behind".to_owned());
+
     for record in pd.stores().values().filter(|record| record.state != StoreState::Tombstone) {
-        let (id, status) = (record.meta.id, record.status(cluster.now()));
+        let id = record.meta.id;
+        let status = record.status(cluster.now());
         let store = cluster.store(id).filter(|store| store.is_running());
         note(status != StoreStatus::Up || store.is_none(), &|| format!("store {id} is out"));
         let is_full =
             |disk: DiskSpace| disk.usage() != DiskUsage::Normal || disk.used_percent() >= 80;
         note(cluster.disk(id).is_some_and(is_full), &|| format!("store {id} is full"));
-        let loops = |it: &Store| it.client().connections().any(|(_, to)| to.is_resolve_loop());
+        let loops =
+            |store: &Store| store.client().connections().any(|(_, to)| to.is_resolve_loop());
         note(store.is_some_and(loops), &|| format!("store {id} looks up an address in vain"));
         let bans = cluster
             .stores()
-            .any(|it| it.is_running() && it.client().blacklist().any(|to| to == id));
+            .any(|other| other.is_running() && other.client().blacklist().any(|to| to == id));
         note(bans, &|| format!("store {id} is blacklisted"));
     }
+
     let config = pd.config();
     let limits =
         [config.leader_schedule_limit, config.region_schedule_limit, config.replica_schedule_limit];
     let is_held = limits.contains(&0) || pd.halt() == Halt::Halted || pd.evicting_since().is_some();
     note(is_held, &|| "PD is held back".to_owned());
-    note(cluster.faults().iter().any(|it| matches!(it, Fault::Cut(_))), &|| {
+    note(cluster.faults().iter().any(|fault| matches!(fault, Fault::Cut(_))), &|| {
         "a link is cut".to_owned()
     });
     faults
@@ -183,6 +199,6 @@ fn commits(cluster: &Cluster, id: RegionId) -> bool {
     let voters = leader.region().peers.iter().filter(|peer| peer.role != PeerRole::Learner);
     let runs =
         |peer: &&Peer| cluster.store(peer.store).is_some_and(|store| store.peer(id).is_some());
-    voters.clone().count() < 2 * voters.filter(runs).count()
+    2 * voters.clone().filter(runs).count() > voters.count()
         && !cluster.refuses_writes_for_space(id)
 }

@@ -19,10 +19,10 @@ use crate::project;
 const TOOLS: [&str; 9] =
     ["pd-ctl", "tiup", "mysql", "curl", "tikv-ctl", "pd-recover", "jq", "sleep", "kubectl"];
 
-/// A script that calls more tools than these would never end.
+/// A script with this many tool calls is taken to be in an endless loop.
 const MOST_CALLS: usize = 1_000;
 
-/// How a script has ended.
+/// The result of a finished script.
 pub struct Ended {
     pub status: i32,
     /// Its standard output and its errors, as a terminal shows them.
@@ -58,8 +58,11 @@ pub fn run_script(
     let mut keyboard = bash.stdin.take().expect("it is piped");
     let mut screen = BufReader::new(bash.stdout.take().expect("it is piped"));
 
-    let (mut output, mut calls, mut byte) = (Vec::new(), 0, [0]);
+    let mut output = Vec::new();
+    let mut calls = 0;
+    let mut byte = [0];
     while screen.read(&mut byte).expect("bash writes") == 1 {
+        // A zero byte begins a stand-in's call.
         if byte == [0] {
             calls += 1;
             assert!(calls < MOST_CALLS, "it never ends:\n{}", String::from_utf8_lossy(&output));
@@ -78,7 +81,7 @@ pub fn run_script(
     Ended { status, output: String::from_utf8_lossy(&output).into_owned(), calls }
 }
 
-/// What a stand-in has sent.
+/// A tool call that a stand-in has sent.
 struct Call {
     tool: String,
     /// The standard input of `jq`.
@@ -87,6 +90,7 @@ struct Call {
 }
 
 impl Call {
+    /// Reads the fields of a call, each of which ends with a zero byte.
     fn read(pipe: &mut impl BufRead) -> Call {
         let mut field = || {
             let mut bytes = Vec::new();
@@ -98,11 +102,13 @@ impl Call {
         Call { tool: field(), input: field(), arguments: (0..count).map(|_| field()).collect() }
     }
 
-    /// The exit status and the text of the real tool.
+    /// Runs the call on the cluster, and returns the exit status and the output of the real tool.
     fn answer(mut self, run: &mut Run, folder: &Path) -> (u8, String) {
         let last = self.arguments.last().cloned().unwrap_or_default();
-        let has_fail = self.arguments.iter().any(|it| it == "--fail");
-        self.arguments.retain(|it| !["--fail", "--silent", "--show-error"].contains(&it.as_str()));
+        let has_fail = self.arguments.iter().any(|argument| argument == "--fail");
+        self.arguments.retain(|argument| {
+            !["--fail", "--silent", "--show-error"].contains(&argument.as_str())
+        });
         let quoted = |word: &String| match word.strip_prefix("--jq=") {
             Some(filter) => format!("--jq='{filter}'"),
             None => word.clone(),

@@ -105,7 +105,7 @@ fn the_simulated_new_leader_shows_the_signs_of_the_real_one() {
         ("restarted-3s", "stop pd; start pd; wait 5001ms"),
         ("resigned-75s", "pd-ctl member leader resign; wait 75s"),
     ] {
-        let worlds = [(Some(Release::V8_5_5), Release::V8_5_5.knobs())];
+        let worlds = [scenario::ClusterConfig::from_release(Release::V8_5_5)];
         let run = scenario::Run::new(script::cluster_of("signs", setup), &worlds, Some(1));
         let mut run = run.expect("the cluster is whole");
         for line in ["wait 93s"].into_iter().chain(lines.split("; ")) {
@@ -122,7 +122,7 @@ fn the_simulated_new_leader_shows_the_signs_of_the_real_one() {
 #[test]
 fn a_second_sample_confirms_that_stores_are_dead() {
     let setup = "store 1 tikv\nstore 2 tikv\nstore 3 tikv\ntable db.t regions 2";
-    let worlds = [(Some(Release::V8_5_5), Release::V8_5_5.knobs())];
+    let worlds = [scenario::ClusterConfig::from_release(Release::V8_5_5)];
     let run = scenario::Run::new(script::cluster_of("dead", setup), &worlds, Some(1));
     let mut run = run.expect("the cluster is whole");
     for line in ["wait 1m", "stop store 1,2", "pd-ctl member leader resign", "wait 30s"] {

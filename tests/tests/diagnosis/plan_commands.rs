@@ -10,7 +10,7 @@ use diagnosis::cure::waits::Wait;
 use diagnosis::recovery::warning::Warning;
 use diagnosis::report::lines;
 use diagnosis::{Forecast, Majorities, Options, Plan, Report, Sheet};
-use scenario::{Run, Scenario};
+use scenario::{ClusterConfig, Run, Scenario};
 use sim::health::Scope;
 use sim::health::recovery::Obstacle;
 use sim::release::ShowWords;
@@ -403,7 +403,8 @@ fn tikv() -> NewStore {
 
 /// The cluster after these lines.
 fn after(cluster: &str, release: Release, lines: &[&str]) -> Run {
-    let run = Run::new(cluster_of("plan", cluster), &[(Some(release), release.knobs())], Some(1));
+    let run =
+        Run::new(cluster_of("plan", cluster), &[ClusterConfig::from_release(release)], Some(1));
     let mut run = run.expect("the cluster is whole");
     for line in lines {
         let answer = type_line(&mut run, line);

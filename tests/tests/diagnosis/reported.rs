@@ -308,7 +308,7 @@ fn a_log_past_its_limit_gives_no_all_clear() {
 fn before_6_1_a_lost_majority_is_cured_with_tikv_ctl() {
     let setup = "store 1 tikv\nstore 2 tikv\nstore 3 tikv\ntable db.t regions 2";
     let release = Release::from_name("5.1.1").expect("it is known");
-    let worlds = [(Some(release), release.knobs())];
+    let worlds = [scenario::ClusterConfig::from_release(release)];
     let run = scenario::Run::new(script::cluster_of("old", setup), &worlds, Some(1));
     let mut run = run.expect("the cluster is whole");
     for line in ["wait 1m", "stop store 1,2", "lose disk of 1", "lose disk of 2", "wait 1m"] {

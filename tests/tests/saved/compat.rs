@@ -229,7 +229,8 @@ fn knob_values_keep_their_meaning() -> Result<()> {
             for (number, value) in values.split(' ').enumerate() {
                 let cluster = format!("like 8.5.2 {knob} {number}");
                 let opened = run_file(commit, &cluster, &format!("at 0s knobs of a {cluster}"))?;
-                let (release, knobs) = opened.saved.record.worlds[0];
+                let scenario::ClusterConfig { release, behaviors: knobs } =
+                    opened.saved.record.worlds[0];
                 let is_set = format!("{knobs:#?}").contains(&format!(" {knob}: {value},"));
                 assert!(is_set, "{commit}: `{knob} {number}` meant {value}");
                 let change = RunInput::SetKnobs { world: 0, release, knobs };
@@ -250,7 +251,7 @@ fn every_release_opens_and_a_replacement_is_announced() -> Result<()> {
             let today = today.replace("9.0.0-beta.2", "9.0.0-beta.1");
             let query = Opened::from_query(&format!("?incident=tikv-9590&a={name}"))?;
             for opened in [run_file(commit, name, "")?, query.context("it names a run")?] {
-                assert_eq!(opened.saved.record.worlds[0].0.map(Release::name), Some(&*today));
+                assert_eq!(opened.saved.record.worlds[0].release.map(Release::name), Some(&*today));
                 let is_announced = opened.notices.iter().any(|n| n.en.contains("as 5.0.0-rc"));
                 assert_eq!(is_announced, name == "4.0.16");
             }
@@ -281,7 +282,7 @@ fn session_storage_of_the_first_commit_is_converted() -> Result<()> {
         "until 70s",
     ];
     assert_eq!(lines.collect::<Vec<_>>(), expected);
-    assert_eq!(runs[2].saved.record.worlds[0].0, Some(Release::V5_0_0Rc));
+    assert_eq!(runs[2].saved.record.worlds[0].release, Some(Release::V5_0_0Rc));
 
     let cluster = stored.lines().nth(1).context("a cluster")?;
     let branch = format!("{stored}regionscope 1 small 7 0 2\nsame\n{cluster}\nat 9 step 0\n");
@@ -516,7 +517,9 @@ fn own_lessons_and_the_own_course_of_89868bde_open_as_files_and_links() -> Resul
     assert_eq!(drafted.scenario(0)?.title.en, "Draft from a run");
 
     for file in ["own-course.txt", "own-course-link.txt"] {
-        let Handout::Course(course) = handout(WITH_TICKETS, file) else { panic!("{file} is no course") };
+        let Handout::Course(course) = handout(WITH_TICKETS, file) else {
+            panic!("{file} is no course")
+        };
         assert_eq!(course.title, "Storage on call: <A> & \"B\" 值班");
         let ids = Vec::from_iter(course.lessons.iter().map(Lesson::id));
         assert_eq!(ids, ["majority", "retire-a-store", "scale-out"], "{file}");
@@ -540,7 +543,9 @@ fn answers_of_89868bde_keep_their_results() {
     for file in ["hand-in-own-lesson.scn", "hand-in-drill.scn"] {
         answers.push(Submission::file(file, &fixture(WITH_TICKETS, file)));
     }
-    let mut table = Table::new(Lessons::WithLibrary(handout(WITH_TICKETS, "own-course.txt").lessons().to_vec()));
+    let mut table = Table::new(Lessons::WithLibrary(
+        handout(WITH_TICKETS, "own-course.txt").lessons().to_vec(),
+    ));
     for answer in &answers {
         table.add(answer);
     }

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use scenario::{Outcome, Run, Scenario, divergence::Topic, library, parse};
+use scenario::{ClusterConfig, Outcome, Run, Scenario, divergence::Topic, library, parse};
 use sim::event::{BlockedReason, DestroyReason, RecoveryStage, ResolveVerdict};
 use sim::ids::{HOUR, MINUTE, SECOND};
 use sim::message::GetStoreError;
@@ -303,7 +303,8 @@ fn incident() -> Scenario {
 
 /// The incident from its first step to its end, in a world of its own.
 fn play_through(knobs: Knobs, seed: Option<u64>) -> Run {
-    let mut run = Run::new(incident(), &[(None, knobs)], seed).expect("its cluster is right");
+    let mut run = Run::new(incident(), &[ClusterConfig::from_behaviors(knobs)], seed)
+        .expect("its cluster is right");
     run.run_to_end();
     assert_eq!(run.now(), Millis(2 * HOUR), "seed {seed:?}");
     assert_all_went_well(&run);

@@ -1,7 +1,7 @@
 //! What differs by release and no script of `scripts/releases` can show: causes, thousands of
 //! regions, and that something makes no difference.
 
-use scenario::{Run, library};
+use scenario::{ClusterConfig, Run, library};
 use sim::event::OperatorName;
 use sim::health::HealthIssue;
 use sim::ids::{MINUTE, SECOND};
@@ -12,7 +12,8 @@ use tests::rig::Rig;
 /// An incident after its last step.
 fn played(incident: &str, knobs: Knobs) -> Run {
     let scenario = library::load(incident).expect("it is in the library");
-    let mut run = Run::new(scenario, &[(None, knobs)], None).expect("its cluster is right");
+    let mut run = Run::new(scenario, &[ClusterConfig::from_behaviors(knobs)], None)
+        .expect("its cluster is right");
     run.run_to_end();
     run
 }

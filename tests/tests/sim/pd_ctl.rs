@@ -8,7 +8,7 @@
 
 use std::fmt::Write as _;
 
-use scenario::Run;
+use scenario::{ClusterConfig, Run};
 use serde_json::Value;
 use sim::Release;
 use tests::cases::assert_stated;
@@ -53,7 +53,9 @@ fn pd_ctl_is_answered_as_by_pd() {
 fn members_are_listed_as_by_pd() {
     let recorded = include_str!("../../recorded/pd-members-8.5.5.txt");
     let scenario = cluster_of("members", "store 1,2,3 tikv");
-    let mut run = Run::new(scenario, &[(None, Release::V8_5_5.knobs())], Some(1)).expect("whole");
+    let mut run =
+        Run::new(scenario, &[ClusterConfig::from_behaviors(Release::V8_5_5.knobs())], Some(1))
+            .expect("whole");
     for (heading, lines) in [
         ("#### Three members; the first leads", ["wait 1s", "wait 1s"]),
         ("#### Twenty seconds later", ["stop pd 1", "wait 20s"]),
@@ -100,7 +102,7 @@ fn play(path: &str, text: &str, name: &str, release: Release, differences: &mut 
     let (head, asked) = text.split_once("\n\n").expect("commands follow the cluster");
     let cluster: Vec<&str> = head.lines().filter(|line| !line.starts_with('#')).collect();
     let scenario = cluster_of(path, &cluster.join("\n"));
-    let run = Run::new(scenario, &[(None, release.knobs())], Some(1));
+    let run = Run::new(scenario, &[ClusterConfig::from_behaviors(release.knobs())], Some(1));
     let mut run = run.unwrap_or_else(|error| panic!("{path}: {error}"));
     let mut compared = 0;
     let mut lines = asked.lines().peekable();

@@ -1,5 +1,5 @@
-//! What lies over the page: the answer to *Why?*, a sheet, the palette or a menu, and the buttons
-//! that open the last two.
+//! The overlays above the page: the answer to *Why?*, a sheet (modal dialog), the command palette
+//! and the menu of actions. Also the buttons that open the palette and the menu.
 
 use view::Lang;
 use yew::{Callback, Html, html};
@@ -17,6 +17,7 @@ use crate::model::menu::MenuMsg;
 use crate::model::palette::PaletteMsg;
 use crate::model::{Mode, Model, Msg, ViewForm};
 
+/// The button that opens the command palette. It shows the platform's keyboard shortcut.
 pub(crate) fn palette_button(lang: Lang, send: &Callback<Msg>) -> Html {
     let keys = if effects::has_command_key() { "⌘K" } else { "Ctrl K" };
     html! {
@@ -34,9 +35,9 @@ pub(crate) fn palette_button(lang: Lang, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// Opens the menu of what is held.
-pub(crate) fn held_button(held: &str, lang: Lang, send: &Callback<Msg>) -> Html {
-    let label = format!("{}: {held}", lang.text("actions"));
+/// The button that opens the menu of the selected entity, whose name is `selection`.
+pub(crate) fn held_button(selection: &str, lang: Lang, send: &Callback<Msg>) -> Html {
+    let label = format!("{}: {selection}", lang.text("actions"));
     html! {
         <button type="button" class="held-open" id="held-open" data-testid="held-menu"
             aria-haspopup="menu"
@@ -46,18 +47,18 @@ pub(crate) fn held_button(held: &str, lang: Lang, send: &Callback<Msg>) -> Html 
                 event.stop_propagation();
                 MenuMsg::OpenHeld.into()
             })}>
-            <b aria-hidden="true">{ "⋯" }</b>{ " " }{ held.to_owned() }
+            <b aria-hidden="true">{ "⋯" }</b>{ " " }{ selection.to_owned() }
         </button>
     }
 }
 
-/// Stands in for the clusters while they are on their way to the moment that was asked for. The
-/// moments on that way would be taken for the result.
+/// A progress bar that covers the clusters while a run is replayed to the requested moment.
+/// Otherwise the moments in between would be mistaken for the result.
 fn replaying(model: &Model) -> Html {
     let Some(percent) = model.runs.on_screen().replayed() else { return Html::default() };
     let label = model.lang.text("replaying-run");
     html! {
-        if model.shows_run() && !model.is_concealed() {
+        if model.activity().shows_run() && !model.activity().hides_cluster() {
             <div class="replaying" role="status" data-testid="replaying-run">
                 <p>{ label }</p>
                 <progress max="100" value={percent.to_string()} aria-label={label}></progress>
@@ -66,15 +67,17 @@ fn replaying(model: &Model) -> Html {
     }
 }
 
+/// All overlays that are currently open.
 pub(crate) fn above(model: &Model, send: &Callback<Msg>) -> Html {
-    let (lang, target) = (model.lang, target_name(model));
+    let lang = model.lang;
+    let target = target_name(model);
     html! {
         <>
             { replaying(model) }
             if model.view_form() == ViewForm::Picture {
                 <p class="key-hint" role="note">{ lang.text("key-hint-picture") }</p>
             }
-            if model.shows_run() && !has_panel(model) { { why(model, send) } }
+            if model.activity().shows_run() && !has_panel(model) { { why(model, send) } }
             if let Some(menu) = &model.overlays.menu {
                 <MenuBox {lang} menu={menu.clone()} target={target.clone()} send={send.clone()} />
             }

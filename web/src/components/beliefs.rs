@@ -1,4 +1,5 @@
-//! Who believes what of one region: four parties, store by store, world by world.
+//! The table that compares what four sources say about a Region's members: the leader, PD's Region
+//! cache, each store's disk, and PD's list of stores. There is one table per cluster.
 
 use sim::RegionId;
 use view::Lang;
@@ -11,6 +12,7 @@ use super::world::name;
 pub(crate) struct Props {
     pub(crate) lang: Lang,
     pub(crate) region: Option<RegionId>,
+    /// The rows of each cluster's table, one per store.
     pub(crate) worlds: Vec<Vec<Belief>>,
 }
 
@@ -30,16 +32,16 @@ impl Component for Beliefs {
         html! {
             <section class="panel beliefs" data-testid="beliefs">
                 <h3>{ lang.text("beliefs") }{ region }</h3>
-                { for worlds.iter().enumerate().map(|(world, beliefs)| html! {
-                    <table key={world}>
-                        <caption class="unseen">{ name(world) }</caption>
+                { for worlds.iter().enumerate().map(|(cluster, members)| html! {
+                    <table key={cluster}>
+                        <caption class="unseen">{ name(cluster) }</caption>
                         <thead><tr>
-                            <th scope="col"><span class="letter">{ name(world) }</span></th>
+                            <th scope="col"><span class="letter">{ name(cluster) }</span></th>
                             { for SOURCES.into_iter().map(|source| html! {
                                 <th scope="col">{ lang.text(source) }</th>
                             }) }
                         </tr></thead>
-                        <tbody>{ for beliefs.iter().map(store) }</tbody>
+                        <tbody>{ for members.iter().map(store) }</tbody>
                     </table>
                 }) }
             </section>
@@ -47,14 +49,15 @@ impl Component for Beliefs {
     }
 }
 
-/// Who is asked: the leader, PD's Region cache, the store's disk, and PD's list of stores.
+/// The text keys of the column headings.
 const SOURCES: [&str; 4] = ["belief-leader", "belief-pd", "belief-disk", "belief-store-list"];
 
-fn store(belief: &Belief) -> Html {
+/// What each source says about one store. The row is highlighted if the sources disagree.
+fn store(member: &Belief) -> Html {
     html! {
-        <tr class={classes!(belief.discord.then_some("bad"))}>
-            <th scope="row">{ belief.store.0 }</th>
-            { for [belief.leader, &belief.pd, belief.disk, belief.standing].into_iter().map(|word| {
+        <tr class={classes!(member.discord.then_some("bad"))}>
+            <th scope="row">{ member.store.0 }</th>
+            { for [member.leader, &member.pd, member.disk, member.standing].into_iter().map(|word| {
                 html! { <td>{ word.to_owned() }</td> }
             }) }
         </tr>

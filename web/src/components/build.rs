@@ -1,4 +1,4 @@
-//! The forms for building a cluster, each with the command that it makes.
+//! The forms for building a cluster. Each shows the console command that it will run.
 
 use view::control::build::{FORMS, Field, Form, Kind};
 use yew::{Callback, Event, Html, InputEvent, SubmitEvent, html};
@@ -21,32 +21,37 @@ pub(crate) fn forms(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <>
             <p class="mute">{ model.lang.text("build-hint") }</p>
-            { for FORMS.iter().enumerate().map(|(at, form)| one_form(at, form, model, send)) }
+            { for FORMS.iter().enumerate().map(|(index, form)| one_form(index, form, model, send)) }
         </>
     }
 }
 
-fn one_form(at: usize, form: &Form, model: &Model, send: &Callback<Msg>) -> Html {
+/// The form at `form_index` of `FORMS`: its fields, the resulting command, and its last error.
+fn one_form(form_index: usize, form: &Form, model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let onsubmit = send.reform(move |event: SubmitEvent| {
         event.prevent_default();
-        Msg::Build(BuildMsg::Do(at))
+        Msg::Build(BuildMsg::Do(form_index))
     });
-    let line = model.form_request(at, form).map_or_else(|_| String::new(), |r| r.to_string());
-    let wrong = model.build.wrong.as_ref().filter(|(of, _)| *of == at);
+    let command = match model.form_request(form_index, form) {
+        Ok(request) => request.to_string(),
+        Err(_) => String::new(),
+    };
+    let error = match &model.build.wrong {
+        Some((failed_form, message)) if *failed_form == form_index => message.clone(),
+        _ => String::new(),
+    };
     html! {
         <form class="build" {onsubmit} data-testid={format!("build-{}", form.id)}>
             <h3>{ form.title(lang) }</h3>
-            { for form.fields.iter().enumerate().map(|(place, field)| {
-                one_field((at, form), (place, field), model, send)
+            { for form.fields.iter().enumerate().map(|(field_index, field)| {
+                one_field((form_index, form), (field_index, field), model, send)
             }) }
             <p class="build-line">
                 <span class="mute">{ lang.text("build-command") }</span>
-                <code>{ line }</code>
+                <code>{ command }</code>
             </p>
-            <p class="build-wrong" role="alert">
-                { wrong.map(|(_, why)| why.clone()).unwrap_or_default() }
-            </p>
+            <p class="build-wrong" role="alert">{ error }</p>
             <button type="submit" data-testid={format!("do-{}", form.id)}>
                 { lang.text("build-do") }
             </button>
@@ -54,37 +59,39 @@ fn one_form(at: usize, form: &Form, model: &Model, send: &Callback<Msg>) -> Html
     }
 }
 
+/// A labelled field of a form: a dropdown if its values can be listed, otherwise a text input.
 fn one_field(
-    (at, form): (usize, &Form),
-    (place, field): (usize, &Field),
+    (form_index, form): (usize, &Form),
+    (field_index, field): (usize, &Field),
     model: &Model,
     send: &Callback<Msg>,
 ) -> Html {
     let lang = model.lang;
-    let given = model.given(at, place).to_owned();
+    let entered = model.given(form_index, field_index).to_owned();
     let id = format!("{}-{}", form.id, field.id);
-    let give = move |event: &Event| Msg::Build(BuildMsg::Give(at, place, effects::value_of(event)));
+    let to_msg = move |event: &Event| {
+        Msg::Build(BuildMsg::Give(form_index, field_index, effects::value_of(event)))
+    };
+
     let control = match field.kind {
         Kind::OneOf(_) | Kind::Region | Kind::Table => html! {
-            <select data-testid={id} onchange={send.reform(move |event: Event| give(&event))}>
-                { for field.choices(model.world(0)).into_iter().map(|(value, beside)| html! {
-                    <option value={value.clone()} selected={value == given}>
-                        { format!("{value} {beside}") }
+            <select data-testid={id} onchange={send.reform(move |event: Event| to_msg(&event))}>
+                { for field.choices(model.world(0)).into_iter().map(|(value, note)| html! {
+                    <option value={value.clone()} selected={value == entered}>
+                        { format!("{value} {note}") }
                     </option>
                 }) }
             </select>
         },
         Kind::NewStore | Kind::Zone | Kind::Address | Kind::NewTable | Kind::Number(_) => {
             let is_number = matches!(field.kind, Kind::NewStore | Kind::Number(_));
-            let hint = match field.kind == Kind::Address {
-                true => lang.text("build-any-address"),
-                false => "",
-            };
+            let hint =
+                if field.kind == Kind::Address { lang.text("build-any-address") } else { "" };
             html! {
-                <input type="text" value={given} data-testid={id} placeholder={hint}
+                <input type="text" value={entered} data-testid={id} placeholder={hint}
                     inputmode={is_number.then_some("numeric")} maxlength="60"
                     spellcheck="false" autocomplete="off" autocapitalize="off"
-                    oninput={send.reform(move |event: InputEvent| give(&event))} />
+                    oninput={send.reform(move |event: InputEvent| to_msg(&event))} />
             }
         }
     };

@@ -1,4 +1,5 @@
-//! The pages of the course, and the parts that several of them have.
+//! The pages of the course (overview, lesson, drill, trainer's page and editor), and the parts that
+//! they share. `current_page` chooses the page; start there, and then read `lesson`.
 
 mod cards;
 mod checklist;
@@ -26,20 +27,22 @@ pub(super) use cards::own_card;
 pub(super) use drill::terminal;
 pub(super) use lesson::next_lesson;
 
+/// The course's open page, if there is one.
 pub(super) fn content(model: &Model, send: &Callback<Msg>) -> Html {
     match &model.classroom.page {
         None => Html::default(),
         Some(Page::Overview) => overview::overview(model, send),
         Some(Page::Cards(cards)) => cards::page(model, cards),
         Some(Page::Name) => progress::name(model, send),
-        Some(Page::Lesson(sitting)) => lesson::panel(model, sitting, send),
-        Some(Page::Drill(on_call)) => drill::panel(model, on_call, send),
+        Some(Page::Lesson(lesson)) => lesson::panel(model, lesson, send),
+        Some(Page::Drill(drill_state)) => drill::panel(model, drill_state, send),
         Some(Page::Trainer(trainer)) => trainer::page(model, trainer, send),
         Some(Page::Editor(editor)) => editor::page(model, editor, send),
     }
 }
 
-/// Whether the page can link to the others. A frame and a single file hold one lesson.
+/// Whether the page can link to the rest of the site. An embedded frame or a single HTML file holds
+/// only one lesson.
 fn has_site(model: &Model) -> bool {
     model.screen.root.is_some() && model.mode != Mode::Embed
 }
@@ -62,13 +65,13 @@ fn all_lessons(model: &Model) -> Html {
     }
 }
 
-/// Why an address or a file was not opened, and what the browser has not stored.
+/// Why an address or a file could not be opened, and warnings about data that was not stored.
 fn problem(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <>
-            if let Some(why) = &model.classroom.problem {
+            if let Some(problem) = &model.classroom.problem {
                 <p class="problem" role="alert" data-testid="course-problem">
-                    { why.get(model.lang) }
+                    { problem.get(model.lang) }
                 </p>
             }
             { progress::warnings(model, send) }
@@ -77,7 +80,7 @@ fn problem(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// Says why the learner's last run of a lesson or drill is not continued, and leads to it.
+/// Explains why the learner's last run of a lesson or drill is not continued, and links to it.
 fn earlier_run(model: &Model) -> Html {
     let Some(link) = &model.classroom.earlier_run else { return Html::default() };
     html! {
@@ -92,8 +95,9 @@ fn earlier_run(model: &Model) -> Html {
     }
 }
 
-/// A link in a field, where it is selected if the browser refuses to copy it.
-pub(super) fn link_field(model: &Model, link: &str, label: &'static str) -> Html {
+/// A read-only field with `link`, and whether copying it worked. If the browser refuses to copy,
+/// the link is selected in this field. `label_key` is the text key of the field's label.
+pub(super) fn link_field(model: &Model, link: &str, label_key: &'static str) -> Html {
     let lang = model.lang;
     let status = model.share.copied.map(|is_copied| match is_copied {
         true => lang.text("handin-copied"),
@@ -103,48 +107,49 @@ pub(super) fn link_field(model: &Model, link: &str, label: &'static str) -> Html
         <>
             // The Share dialog has the same ID while it is open.
             <input id={(!model.share.is_open).then_some("share-link")} class="link-field"
-                type="text" readonly=true value={link.to_owned()} aria-label={lang.text(label)}
+                type="text" readonly=true value={link.to_owned()} aria-label={lang.text(label_key)}
                 data-testid="course-link" />
             <p class="mute" role="status">{ status.unwrap_or_default() }</p>
         </>
     }
 }
 
-/// A list to choose from. Its options have keys, or a browser would keep an earlier selection.
+/// A `<select>` of `choices`, each a value with its label. The options have keys, because a browser
+/// would otherwise keep an earlier selection.
 fn select<T: Clone + Debug + PartialEq + 'static>(
     id: &'static str,
     label: &'static str,
     choices: Vec<(T, String)>,
     chosen: &T,
-    choose: Callback<T>,
+    on_choose: Callback<T>,
 ) -> Html {
-    let options = Html::from_iter(choices.iter().enumerate().map(|(at, (choice, name))| {
+    let options = Html::from_iter(choices.iter().enumerate().map(|(index, (choice, name))| {
         let selected = choice == chosen;
         html! {
-            <option key={format!("{choice:?} {selected}")} value={at.to_string()} {selected}>
+            <option key={format!("{choice:?} {selected}")} value={index.to_string()} {selected}>
                 { name.clone() }
             </option>
         }
     }));
     let onchange = move |event: Event| {
-        let at = effects::value_of(&event).parse::<usize>().ok();
-        if let Some((choice, _)) = at.and_then(|at| choices.get(at)) {
-            choose.emit(choice.clone());
+        let index = effects::value_of(&event).parse::<usize>().ok();
+        if let Some((choice, _)) = index.and_then(|index| choices.get(index)) {
+            on_choose.emit(choice.clone());
         }
     };
     html! { <select {id} {onchange} aria-label={label} data-testid={id}>{ options }</select> }
 }
 
-/// A button that opens files. `chosen` gets the name and the text of each.
+/// A button that opens the file picker. `on_read` gets the name and the text of each chosen file.
 fn file_button(
     label: &'static str,
     id: &'static str,
     multiple: bool,
-    chosen: Callback<(String, FileText)>,
+    on_read: Callback<(String, FileText)>,
 ) -> Html {
     let onchange = move |event: Event| {
-        let chosen = chosen.clone();
-        files::read_files(&event, move |name, text| chosen.emit((name, text)));
+        let on_read = on_read.clone();
+        files::read_files(&event, move |name, text| on_read.emit((name, text)));
     };
     html! {
         <label class="file-button">

@@ -1,4 +1,5 @@
-//! The console: what is typed, for which worlds, and the real tools' answers.
+//! The console: the command line with its completions, the choice of target clusters, and past
+//! commands with output in the real tools' format.
 
 use scenario::{Completion, Target};
 use view::Lang;
@@ -14,25 +15,26 @@ use crate::effects;
 use crate::model::console::{Entry, EntryKind, Offers};
 use crate::model::{Console, ConsoleMsg, Msg};
 
-/// An answer with more lines is drawn as one text, because it is drawn again with each key.
+/// Longer output is rendered as one text node, because it is rendered again on each key press.
 const MOST_BLOCKS: usize = 100;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
     pub(crate) lang: Lang,
     pub(crate) console: Console,
-    /// What the held thing is called, if the console offers its menu.
+    /// The name of the selected entity, if the console has a button for its menu.
     pub(crate) held: Option<String>,
     /// The key of the field's placeholder.
     pub(crate) hint: &'static str,
+    /// The number of compared clusters.
     pub(crate) worlds: usize,
-    /// Which of them a line is for.
+    /// The clusters that a command is sent to.
     pub(crate) target: Target,
     pub(crate) send: Callback<Msg>,
 }
 
 pub(crate) struct ConsolePanel {
-    /// Whether it takes the place of the other instruments, for wide output.
+    /// Whether the console covers the other instruments, to fit wide output.
     is_large: bool,
 }
 
@@ -50,21 +52,23 @@ impl Component for ConsolePanel {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { lang, console, worlds, target, send, held, .. } = ctx.props();
-        let last = console.answered_from.unwrap_or(usize::MAX).min(console.entries.len());
-        let entry =
-            |at: usize| answer(&console.entries[at], format!("why-entry-{at}"), *lang, send);
+        let Props { lang, console, worlds: cluster_count, target, send, held, .. } = ctx.props();
+        // The entries of the last command go into a status region, which screen readers announce.
+        let latest_start = console.answered_from.unwrap_or(usize::MAX).min(console.entries.len());
+        let entry = |index: usize| {
+            answer(&console.entries[index], format!("why-entry-{index}"), *lang, send)
+        };
         html! {
             <section class={classes!("console", self.is_large.then_some("large"))}
                 aria-label={lang.text("console")}>
                 <div class="console-head">
                     <h3>{ lang.text("console") }</h3>
-                    if 1 < *worlds {
+                    if *cluster_count > 1 {
                         <div class="segments" role="group"
                             aria-label={lang.text("console-clusters")}>
-                            { choice(Target::All, all_names(*worlds), *target, send) }
-                            { for (0..*worlds).map(|world| {
-                                choice(Target::One(world), name(world), *target, send)
+                            { choice(Target::All, all_names(*cluster_count), *target, send) }
+                            { for (0..*cluster_count).map(|cluster| {
+                                choice(Target::One(cluster), name(cluster), *target, send)
                             }) }
                         </div>
                     }
@@ -76,15 +80,15 @@ impl Component for ConsolePanel {
                 </div>
                 <div class="answers" id="answers" role="log" aria-live="off" tabindex="0"
                     data-testid="console-output" aria-label={lang.text("console-answer")}>
-                    { for (0..last).map(entry) }
+                    { for (0..latest_start).map(entry) }
                     <div role="status" id="last-answer" data-testid="last-answer">
-                        { for (last..console.entries.len()).map(entry) }
+                        { for (latest_start..console.entries.len()).map(entry) }
                     </div>
                 </div>
                 <div class="prompt">
                     { self.field(ctx.props()) }
-                    // As one child, there or not: a list that grows would have Yew make its
-                    // neighbour, the field, anew, and take the focus from it.
+                    // `if` keeps this one child, shown or not. A list that grows would make Yew
+                    // recreate the field next to it, which would lose the focus.
                     if let Some(offers) = &console.offers {
                         { popup(offers, *lang, send) }
                     }
@@ -97,26 +101,28 @@ impl Component for ConsolePanel {
         }
     }
 
+    /// Scrolls to the latest output, and to the highlighted completion.
     fn rendered(&mut self, ctx: &Context<Self>, _first: bool) {
-        let Console { entries, answered_from, .. } = &ctx.props().console;
-        if answered_from.and_then(|at| entries.get(at)).is_some_and(|it| it.is_read_from_top) {
+        let Console { entries, answered_from, offers, .. } = &ctx.props().console;
+        let latest_entry = answered_from.and_then(|index| entries.get(index));
+        if latest_entry.is_some_and(|entry| entry.is_read_from_top) {
             effects::scroll_to_child("answers", "last-answer");
         } else {
             effects::scroll_to_end("answers");
         }
-        let offers = ctx.props().console.offers.as_ref();
-        if let Some(at) = offers.and_then(|offers| offers.active) {
-            effects::reveal(&offer_id(at));
+
+        if let Some(index) = offers.as_ref().and_then(|offers| offers.active) {
+            effects::reveal(&offer_id(index));
         }
     }
 }
 
 impl ConsolePanel {
-    /// The line, with what it can go on with.
+    /// The command line: a combobox whose options are the completions.
     fn field(&self, props: &Props) -> Html {
         let Props { lang, console, send, .. } = props;
         let oninput = send.reform(|event: yew::InputEvent| typed(effects::value_of(&event)));
-        // The field would make one line of several.
+        // A text input would join pasted lines into one, so the model handles such a paste.
         let onpaste = when(send, |event: yew::Event| {
             let text = effects::pasted(&event).filter(|text| text.trim_end().contains('\n'))?;
             event.prevent_default();
@@ -142,11 +148,11 @@ impl ConsolePanel {
     }
 }
 
-fn offer_id(at: usize) -> String {
-    format!("offer-{at}")
+fn offer_id(index: usize) -> String {
+    format!("offer-{index}")
 }
 
-/// What the word being typed can become, over the help of the command.
+/// The completions of the word being typed, above the command's help line.
 fn popup(offers: &Offers, lang: Lang, send: &Callback<Msg>) -> Html {
     let words = &offers.completion.words;
     html! {
@@ -154,12 +160,12 @@ fn popup(offers: &Offers, lang: Lang, send: &Callback<Msg>) -> Html {
             if !words.is_empty() {
                 <div class="offer-list" id="console-offers" role="listbox"
                     aria-label={lang.text("complete-next")}>
-                    { for words.iter().enumerate().map(|(at, word)| {
-                        let is_active = offers.active == Some(at);
-                        let take = Msg::Console(ConsoleMsg::Take(Some(at)));
+                    { for words.iter().enumerate().map(|(index, word)| {
+                        let is_active = offers.active == Some(index);
+                        let take = Msg::Console(ConsoleMsg::Take(Some(index)));
                         html! {
                             <div class={classes!("offer", is_active.then_some("active"))}
-                                id={offer_id(at)} role="option" key={word.text.clone()}
+                                id={offer_id(index)} role="option" key={word.text.clone()}
                                 aria-selected={is_active.to_string()}
                                 // The field keeps the focus.
                                 onmousedown={|event: yew::MouseEvent| event.prevent_default()}
@@ -178,7 +184,7 @@ fn popup(offers: &Offers, lang: Lang, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The command that is being typed: its usage, what it does, and what stands next.
+/// Help for the command being typed: its usage, what it does, and which arguments can follow.
 pub(super) fn help_line(completion: &Completion, lang: Lang) -> Html {
     let Some(syntax) = completion.syntax else {
         return Html::default();
@@ -196,17 +202,18 @@ pub(super) fn help_line(completion: &Completion, lang: Lang) -> Html {
     }
 }
 
-/// What a key means in the field. Tab goes on where there is nothing to complete.
-fn key(event: KeyboardEvent, is_offering: bool, is_pointed: bool) -> Option<Msg> {
+/// The message for a key press in the command line, or `None` to leave the key to the browser.
+/// Without completions, Tab moves the focus as usual.
+fn key(event: KeyboardEvent, has_completions: bool, has_highlighted: bool) -> Option<Msg> {
     let msg = match event.key().as_str() {
-        "Enter" if is_pointed => ConsoleMsg::Take(None),
+        "Enter" if has_highlighted => ConsoleMsg::Take(None),
         "Enter" => ConsoleMsg::Submit,
-        "Tab" if is_offering && !event.shift_key() => ConsoleMsg::Take(None),
+        "Tab" if has_completions && !event.shift_key() => ConsoleMsg::Take(None),
         "ArrowUp" => ConsoleMsg::Older,
         "ArrowDown" => ConsoleMsg::Newer,
         "Escape" => {
             // Without the focus in the field, the page's keys work again.
-            if !is_offering {
+            if !has_completions {
                 effects::blur(&event);
             }
             ConsoleMsg::CloseOffers
@@ -217,7 +224,7 @@ fn key(event: KeyboardEvent, is_offering: bool, is_pointed: bool) -> Option<Msg>
     Some(Msg::Console(msg))
 }
 
-/// The button that has lines go to these worlds.
+/// The toggle button that sends commands to `target`. It is pressed if that is the `chosen` one.
 fn choice(target: Target, label: String, chosen: Target, send: &Callback<Msg>) -> Html {
     let pressed = chosen == target;
     html! {
@@ -227,20 +234,20 @@ fn choice(target: Target, label: String, chosen: Target, send: &Callback<Msg>) -
     }
 }
 
-/// `id` is that of the button that asks for the causes of a refusal.
-fn answer(entry: &Entry, id: String, lang: Lang, send: &Callback<Msg>) -> Html {
+/// A past command with its output. A refusal also gets a hint, and a *Why?* button with `why_id`.
+fn answer(entry: &Entry, why_id: String, lang: Lang, send: &Callback<Msg>) -> Html {
     let class = classes!("answer", (entry.kind == EntryKind::Refused).then_some("refused"),);
     html! {
         <div {class}>
             <span class="asked">
-                if let Some(world) = entry.world { <b>{ name(world) }</b> }
+                if let Some(cluster) = entry.world { <b>{ name(cluster) }</b> }
                 { "» " }{ line_of(entry) }
             </span>
             { answered(entry) }
-            if let Some(right) = entry.right {
-                <p class="right">{ with_code(&right.text(true, lang)) }</p>
+            if let Some(hint) = entry.right {
+                <p class="right">{ with_code(&hint.text(true, lang)) }</p>
             }
-            { for entry.asked.map(|asked| why_button(id, asked, &entry.line, lang, send)) }
+            { for entry.asked.map(|asked| why_button(why_id, asked, &entry.line, lang, send)) }
         </div>
     }
 }
@@ -248,6 +255,7 @@ fn answer(entry: &Entry, id: String, lang: Lang, send: &Callback<Msg>) -> Html {
 /// A tool's output. A table keeps its columns, and scrolls sideways. Other lines wrap, since their
 /// values are at their ends; each is a block with a hanging indent.
 fn answered(entry: &Entry) -> Html {
+    // The jq filter has not produced its output yet.
     if entry.filter.is_some() {
         return html! { <pre>{ "…" }</pre> };
     }
@@ -261,16 +269,17 @@ fn answered(entry: &Entry) -> Html {
     html! { <pre class="laid-out">{ for lines.map(|line| html! { <span>{ line }</span> }) }</pre> }
 }
 
-/// The line, with the word that is wrong marked.
+/// The entry's command line. If it has a syntax error, the offending word is marked.
 fn line_of(entry: &Entry) -> Html {
-    let Some(at) = entry.wrong_at else {
+    let Some(column) = entry.wrong_at else {
         return html! { { &entry.line } };
     };
-    let is_before = |(index, _): &(usize, char)| index + 1 < at;
-    let from = entry.line.chars().enumerate().take_while(is_before);
-    let (right, rest) = entry.line.split_at(from.map(|(_, c)| c.len_utf8()).sum());
+    // The column counts characters from 1.
+    let start = entry.line.chars().take(column.saturating_sub(1)).map(char::len_utf8).sum();
+    let (before, rest) = entry.line.split_at(start);
     let end = rest.find(char::is_whitespace).unwrap_or(rest.len());
     let (wrong, after) = rest.split_at(end);
+    // A missing word is marked by a visible space.
     let wrong = if wrong.is_empty() { "␣" } else { wrong };
-    html! { <>{ right }<mark class="wrong">{ wrong }</mark>{ after }</> }
+    html! { <>{ before }<mark class="wrong">{ wrong }</mark>{ after }</> }
 }

@@ -1,4 +1,4 @@
-//! A panel that is read rather than watched, and so may be drawn later than the scene.
+//! A wrapper for panels of text, which may be rendered later and less often than the scene.
 
 use gloo::render::AnimationFrame;
 use yew::{Component, Context, Html, Properties};
@@ -7,16 +7,16 @@ use crate::effects::{self, rest::Busy};
 
 #[derive(Properties)]
 pub(crate) struct Props {
-    /// `None` leaves the panel as it is, so that its parent need not work it out.
+    /// `None` keeps the previous content, so that the parent need not compute it.
     pub(crate) content: Option<Html>,
-    /// How many frames it waits before it is drawn for the first time: when the page opens, a phone
-    /// has no time to draw all at once and to answer as well.
+    /// The number of frames to wait before the first rendering. When the page opens, a phone cannot
+    /// render everything at once and stay responsive.
     #[prop_or_default]
     pub(crate) after: u32,
 }
 
 impl PartialEq for Props {
-    /// Yew takes two components of a kind for equal, whatever they are to show.
+    /// Always false, because Yew treats two components of one type as equal whatever they show.
     fn eq(&self, _other: &Props) -> bool {
         false
     }
@@ -24,13 +24,13 @@ impl PartialEq for Props {
 
 pub(crate) struct Deferred {
     content: Html,
-    /// How many frames it still waits for its first one.
+    /// The number of frames left until the first rendering.
     waits: u32,
     frame: Option<(AnimationFrame, Busy)>,
 }
 
 impl Deferred {
-    /// Asks for the next frame while it has to wait. Returns whether the wait is over.
+    /// Requests the next animation frame if frames are left. Returns whether the wait is over.
     fn wait(&mut self, ctx: &Context<Self>) -> bool {
         self.frame = None;
         if 0 < self.waits {

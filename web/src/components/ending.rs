@@ -1,4 +1,5 @@
-//! The ending of the tour: the three causes with their cures, and the release to install.
+//! The ending of the tour: the three causes with their cures, and the release to install. Each
+//! cause is shown by one *act*, a scenario of the tour.
 
 use figure::header::{Section, folder};
 use figure::release_chart::{ReleaseChart, ReleaseClick};
@@ -12,15 +13,19 @@ use crate::model::strip::StripMsg;
 use crate::model::tour::{ENDING, TourMsg};
 use crate::model::{Model, Msg};
 
+/// A card for each act, the first act's outcome in every release, and links that lead further.
 pub(crate) fn ending(model: &Model, send: &Callback<Msg>) -> Html {
-    let (lang, tour, root) = (model.lang, &model.tour, model.screen.root.as_deref());
-    let count = tour.acts().filter(|(act, _)| tour.has_seen(*act)).count();
+    let lang = model.lang;
+    let tour = &model.tour;
+    let root = model.screen.root.as_deref();
+    let seen_count = tour.acts().filter(|(act, _)| tour.has_seen(*act)).count();
     let next = tour.acts().map(|(act, _)| act).find(|act| !tour.has_seen(*act));
     let (title, sentence) = match next {
-        Some(_) => (text!(lang, "tour-ending"), text!(lang, "tour-seen", count)),
+        Some(_) => (text!(lang, "tour-ending"), text!(lang, "tour-seen", count = seen_count)),
         None => (text!(lang, "tour-ending-all"), text!(lang, "tour-seen-all")),
     };
-    let card = |(place, (act, scenario)): (usize, (usize, &Scenario))| {
+
+    let card = |(position, (act, scenario)): (usize, (usize, &Scenario))| {
         let (key, msg) = if next == Some(act) {
             ("tour-next", TourMsg::Open(act))
         } else if !tour.has_seen(act) {
@@ -36,8 +41,10 @@ pub(crate) fn ending(model: &Model, send: &Callback<Msg>) -> Html {
                     <img alt="" width="359" height="249"
                         src={format!("{root}{}pictures/{}-card.svg", folder(lang), scenario.id)} />
                 }
-                <h3>{ format!("{}. {}", place + 1, scenario.title.get(lang)) }</h3>
-                { for scenario.causes.iter().map(|it| html! { <p>{ it.text.get(lang) }</p> }) }
+                <h3>{ format!("{}. {}", position + 1, scenario.title.get(lang)) }</h3>
+                { for scenario.causes.iter().map(|cause| html! {
+                    <p>{ cause.text.get(lang) }</p>
+                }) }
                 <button type="button" class={classes!((next == Some(act)).then_some("primary"))}
                     data-testid={format!("act-{act}")} onclick={sends(send, msg.into())}>
                     { lang.text(key) }
@@ -45,6 +52,7 @@ pub(crate) fn ending(model: &Model, send: &Callback<Msg>) -> Html {
             </li>
         }
     };
+
     let first_act = &tour.parts()[0];
     let choose = send.reform(|release| StripMsg::ChooseForFirstAct(release).into());
     let on_click = ReleaseClick::Button(choose);

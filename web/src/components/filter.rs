@@ -1,5 +1,4 @@
-//! The field that finds regions: what is typed, chips for the usual words, and
-//! how many were found.
+//! The Region filter: its text field, chips that toggle common filter words, and the match count.
 
 use text::text;
 use view::Lang;
@@ -14,10 +13,12 @@ use crate::effects;
 use crate::model::graph::FIELD;
 use crate::model::{GraphMsg, Model, Msg};
 
-/// The field with the switch of `views` beside it, its chips and what came of it.
-pub(crate) fn filter_bar(model: &Model, views: Html, send: &Callback<Msg>) -> Html {
-    let (lang, graph) = (model.lang, &model.graph);
-    let (found, all) = graph.found;
+/// The filter's field, its chips, and its error or match count. `view_switch`, which chooses
+/// between picture, heatmap and table, is placed beside the field.
+pub(crate) fn filter_bar(model: &Model, view_switch: Html, send: &Callback<Msg>) -> Html {
+    let lang = model.lang;
+    let filter = &model.graph;
+    let (matching, total) = filter.found;
     let oninput = send
         .reform(|event: yew::InputEvent| Msg::Graph(GraphMsg::Filter(effects::value_of(&event))));
     let onkeydown = when(send, |event: yew::KeyboardEvent| {
@@ -36,29 +37,29 @@ pub(crate) fn filter_bar(model: &Model, views: Html, send: &Callback<Msg>) -> Ht
                     <path d="M1.5 5.2 a3.7 3.7 0 1 0 7.4 0 a3.7 3.7 0 1 0 -7.4 0 M8 8 L12 12" />
                 </svg>
                 <input id={FIELD} type="text" autocomplete="off" spellcheck="false"
-                    data-testid="filter" value={graph.text.clone()}
+                    data-testid="filter" value={filter.text.clone()}
                     placeholder={lang.text("filter")}
                     title={lang.text("filter-hint")}
-                    aria-invalid={graph.error.is_some().to_string()}
+                    aria-invalid={filter.error.is_some().to_string()}
                     aria-describedby="filter-said" {oninput} {onkeydown} />
                 <kbd aria-hidden="true">{ "/" }</kbd>
             </label>
-            { views }
+            { view_switch }
             <div class="chips" role="group" aria-label={lang.text("filter")}>
-                { for graph.counts.iter().map(|(word, count)| chip(model, word, *count, send)) }
+                { for filter.counts.iter().map(|(word, count)| chip(model, word, *count, send)) }
             </div>
             <span class="filter-said" id="filter-said" role="status" data-testid="filter-said">
-                if let Some(error) = &graph.error {
+                if let Some(error) = &filter.error {
                     <span class="bad">{ error.text(lang) }</span>
-                } else if all == 0 {
+                } else if total == 0 {
                     { lang.text("filter-none-runs") }
-                } else if found == 0 {
+                } else if matching == 0 {
                     { lang.text("filter-no-region") }
-                } else if found < all || !graph.text.is_empty() {
-                    { text!(lang, "filter-found", found, all) }
+                } else if matching < total || !filter.text.is_empty() {
+                    { text!(lang, "filter-found", found = matching, all = total) }
                 }
             </span>
-            if !graph.text.is_empty() {
+            if !filter.text.is_empty() {
                 <button type="button" class="quiet" onclick={clear}>
                     { lang.text("filter-clear") }
                 </button>
@@ -67,6 +68,7 @@ pub(crate) fn filter_bar(model: &Model, views: Html, send: &Callback<Msg>) -> Ht
     }
 }
 
+/// A button that adds `word` to the filter or removes it. `count` Regions match the word.
 fn chip(model: &Model, word: &'static str, count: usize, send: &Callback<Msg>) -> Html {
     let is_on = filter::has_word(&model.graph.text, word);
     let class = classes!("chip", is_on.then_some("on"), (count == 0).then_some("none"));
@@ -79,6 +81,7 @@ fn chip(model: &Model, word: &'static str, count: usize, send: &Callback<Msg>) -
     }
 }
 
+/// The translated label of a filter word.
 fn meaning(word: &str, lang: Lang) -> &'static str {
     match State::ALL.into_iter().find(|state| state.name() == word) {
         Some(state) => words::state(state, lang),

@@ -1,4 +1,5 @@
-//! The narrator, the action bar, and the commands of the last action.
+//! The narrator (a headline and a sentence about the cluster's state), the action bar, and the
+//! commands of the last action.
 
 use figure::action_bar::action_bar;
 use figure::terms;
@@ -17,10 +18,11 @@ pub(crate) fn sentence(model: &Model) -> Html {
     html! { <p data-testid="sentence">{ terms::with_code(&model.guide.sentence) }</p> }
 }
 
-/// The button that asks for the causes of the state that the narrator speaks of.
+/// The *Why?* button for the state that the narrator describes. Disabled if there is no question.
 pub(crate) fn why(model: &Model, send: &Callback<Msg>) -> Html {
     let id = "why-sentence";
-    let ask = model.guide.why.map(|it| sends(send, Msg::Side(SideMsg::RequestKind(it, id.into()))));
+    let ask =
+        model.guide.why.map(|kind| sends(send, Msg::Side(SideMsg::RequestKind(kind, id.into()))));
     html! {
         <button type="button" class="screen-link" {id} disabled={ask.is_none()} onclick={ask}>
             { model.lang.text("why") }
@@ -28,6 +30,7 @@ pub(crate) fn why(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
+/// The action bar: the suggested action, and the other buttons unless they are collapsed.
 pub(crate) fn actions(model: &Model, send: &Callback<Msg>) -> Html {
     let press = send.reform(|name| Msg::Guide(GuideMsg::Press(name, None)));
     let buttons =
@@ -35,7 +38,7 @@ pub(crate) fn actions(model: &Model, send: &Callback<Msg>) -> Html {
     action_bar(model.suggested().as_ref(), buttons, model.lang, Some(&press))
 }
 
-/// The last command, which opens to all commands of its action.
+/// The last action's last command other than a wait. It expands to all commands of the action.
 pub(crate) fn commands(model: &Model) -> Html {
     let lines = model.last_lines();
     html! {

@@ -8,8 +8,10 @@ use super::{settings, when};
 use crate::effects::screen;
 use crate::model::{Mode, Model, Msg, Preference, ScreenMsg};
 
+/// The site's header, with the section of the page's mode marked as current.
 pub(crate) fn header(model: &Model, send: &Callback<Msg>) -> Html {
-    let (lang, is_playground) = (model.lang, model.is_playground());
+    let lang = model.lang;
+    let is_playground = model.is_playground();
     let current = match model.mode {
         Mode::Lab => Section::Lab,
         Mode::Course => Section::Course,
@@ -28,14 +30,15 @@ struct Props {
     send: Callback<Msg>,
 }
 
-/// The header. Its links between playground and lab keep the run.
+/// The header. Its links between playground and lab switch the mode in place, to keep the run.
 #[component]
 fn Header(props: &Props) -> Html {
     let Props { lang, current, is_playground, ref root, ref send } = *props;
     let onsection = when(send, move |(section, event): (Section, MouseEvent)| {
-        let is_here = section == Section::Lab || section == Section::Playground && is_playground;
-        let is_here = is_here && current != Section::Course;
-        if !is_here || event.ctrl_key() || event.meta_key() || event.shift_key() {
+        let can_show_run =
+            section == Section::Lab || (section == Section::Playground && is_playground);
+        let opens_new_tab = event.ctrl_key() || event.meta_key() || event.shift_key();
+        if !can_show_run || current == Section::Course || opens_new_tab {
             return None;
         }
         event.prevent_default();

@@ -1,5 +1,6 @@
-//! A strip in which one cell stands for as many neighbouring regions as needed. All cells of a
-//! kind are one path: ten thousand regions are some thirty elements.
+//! The heatmap: a grid in which each cell stands for one or more neighboring Regions, and has the
+//! color of their worst flag (such as leaderless or pending). Zooming in shows a range of the
+//! Regions. All cells of a kind are one SVG path, so 10,000 Regions need about 30 elements.
 
 use sim::sorted::SortedSet;
 use std::rc::Rc;
@@ -18,24 +19,31 @@ use super::sends;
 use crate::effects;
 use crate::model::{GraphMsg, Msg};
 
-/// Pixels for the line above the strip and its gaps.
+/// The pixels reserved for the line above the grid, with its gaps.
 const HEAD: f64 = 40.0;
-/// Below this side a sign would only blur.
+/// The pixels of the available width that the grid leaves free.
+const SIDE_MARGIN: f64 = 12.0;
+/// The pixels between two cells.
+const CELL_GAP: f64 = 1.5;
+/// In a smaller cell, a flag's symbol would be a blur.
 const LEGIBLE: f64 = 11.0;
-/// From this side on a cell has its region's id in it, and from this one its table as well.
 const NAMED: f64 = 44.0;
 const NAMED_WHOLE: f64 = 60.0;
-/// How much nearer a click comes, and a turn of the wheel.
+/// The factor by which a click shrinks the shown range of Regions.
 const CLICK: f64 = 0.1;
+/// The factor by which one step of the mouse wheel shrinks the shown range.
 const TURN: f64 = 0.7;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
+    /// The cluster's index.
     pub(crate) index: usize,
     pub(crate) lang: Lang,
+    /// The shown Regions.
     pub(crate) rows: Rc<[Rc<RegionRow>]>,
-    /// The stretch of all that they are, and how many all are.
+    /// The range that `rows` covers, if the heatmap is zoomed in.
     pub(crate) stretch: Option<Range>,
+    /// The number of Regions without the zoom.
     pub(crate) all: usize,
     pub(crate) differing: Rc<SortedSet<RegionId>>,
     pub(crate) selected: Option<EntityRef>,
@@ -44,17 +52,18 @@ pub(crate) struct Props {
 }
 
 pub(crate) enum Pointing {
-    /// The cell under the pointer, or the cursor's.
+    /// The mouse is over this cell, or over none.
     At(Option<usize>),
-    /// The cursor goes by so many cells.
+    /// Move the cursor by this many columns and rows.
     Go(i64, i64),
-    /// Nearer to the cell of the cursor.
+    /// Select the Region under the cursor, or zoom in if the cell has several.
     Enter,
 }
 
 pub(crate) struct Heat {
     cells: Vec<HeatCell>,
     layout: HeatLayout,
+    /// The cell that the keyboard acts on. It also follows the mouse.
     cursor: usize,
     pointed: Option<usize>,
 }
@@ -64,20 +73,20 @@ impl Component for Heat {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Heat {
-        let mut heat = Heat {
+        let mut heatmap = Heat {
             cells: Vec::new(),
             layout: HeatLayout::of(1.0, 1.0, 1),
             cursor: 0,
             pointed: None,
         };
-        heat.lay_out(ctx.props());
-        heat
+        heatmap.lay_out(ctx.props());
+        heatmap
     }
 
     fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
-        let p = ctx.props();
-        if p.rows != old.rows || p.size != old.size || p.differing != old.differing {
-            self.lay_out(p);
+        let props = ctx.props();
+        if props.rows != old.rows || props.size != old.size || props.differing != old.differing {
+            self.lay_out(props);
         }
         true
     }
@@ -91,9 +100,9 @@ impl Component for Heat {
                 redraw
             }
             Pointing::Go(dx, dy) => {
-                let by = dx + dy * self.layout.columns as i64;
+                let offset = dx + dy * self.layout.columns as i64;
                 let last = self.cells.len().saturating_sub(1) as i64;
-                self.cursor = (self.cursor as i64 + by).clamp(0, last) as usize;
+                self.cursor = (self.cursor as i64 + offset).clamp(0, last) as usize;
                 self.pointed = None;
                 true
             }
@@ -105,15 +114,15 @@ impl Component for Heat {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let p = ctx.props();
+        let props = ctx.props();
         let (width, height) = self.layout.size();
-        let id = format!("heat-{}", p.index);
+        let id = format!("heat-{}", props.index);
         html! {
             <div class="heat">
-                { self.head(p) }
+                { self.head(props) }
                 <svg class="heat-art" id={id.clone()} width={px(width)} height={px(height)}
                     viewBox={format!("0 0 {} {}", px(width), px(height))} tabindex="0"
-                    role="listbox" aria-label={p.lang.text("heat-keys")}
+                    role="listbox" aria-label={props.lang.text("heat-keys")}
                     aria-activedescendant={format!("{id}-cursor")}
                     data-testid={id.clone()}
                     onkeydown={keys(ctx)} onclick={self.click(ctx, &id)}
@@ -123,8 +132,8 @@ impl Component for Heat {
                     { for (0..2).map(|hue| self.of_table(hue)) }
                     { for State::ALL.into_iter().map(|state| self.of_state(state)) }
                     <path class="heat-differs" d={self.outlines(|cell| cell.differs)} />
-                    { self.names(p) }
-                    { self.cursor(p, &id) }
+                    { self.names(props) }
+                    { self.cursor(props, &id) }
                 </svg>
             </div>
         }
@@ -132,99 +141,110 @@ impl Component for Heat {
 }
 
 impl Heat {
-    fn lay_out(&mut self, p: &Props) {
-        self.cells = cells(&p.rows, &p.differing);
-        let (width, height) = p.size;
-        self.layout = HeatLayout::of(width - 12.0, height - HEAD, self.cells.len());
+    fn lay_out(&mut self, props: &Props) {
+        self.cells = cells(&props.rows, &props.differing);
+        let (width, height) = props.size;
+        self.layout = HeatLayout::of(width - SIDE_MARGIN, height - HEAD, self.cells.len());
         self.cursor = self.cursor.min(self.cells.len().saturating_sub(1));
         self.pointed = None;
     }
 
-    /// Which stretch this is, what the pointer or the cursor is at, and the way back.
-    fn head(&self, p: &Props) -> Html {
+    /// The line above the grid: the Region count, the zoomed range with a button to zoom out, and a
+    /// description of the hovered cell or the cursor's.
+    fn head(&self, props: &Props) -> Html {
         let shown = self.pointed.unwrap_or(self.cursor);
-        let text = self.cells.get(shown).map(|cell| cell.text(&p.rows, p.lang));
-        let stretch =
-            p.stretch.map_or(String::new(), |(first, last)| format!("{} – {last}", first + 1));
-        let whole = sends(&p.send, Msg::Graph(GraphMsg::Stretch(None)));
+        let description = self.cells.get(shown).map(|cell| cell.text(&props.rows, props.lang));
+        let range =
+            props.stretch.map_or(String::new(), |(first, last)| format!("{} – {last}", first + 1));
+        let zoom_out = sends(&props.send, Msg::Graph(GraphMsg::Stretch(None)));
+        let shown_count = props.rows.len();
         html! {
             <div class="heat-head">
-                <b>{ text!(p.lang, "filter-found", found = p.rows.len(), all = p.all) }</b>
-                if p.stretch.is_some() {
-                    <span class="mute">{ stretch }</span>
-                    <button type="button" class="quiet" onclick={whole}>
-                        { p.lang.text("filter-clear") }
+                <b>{ text!(props.lang, "filter-found", found = shown_count, all = props.all) }</b>
+                if props.stretch.is_some() {
+                    <span class="mute">{ range }</span>
+                    <button type="button" class="quiet" onclick={zoom_out}>
+                        { props.lang.text("filter-clear") }
                     </button>
                 }
-                <span class="heat-said" aria-live="polite">{ text.unwrap_or_default() }</span>
+                <span class="heat-said" aria-live="polite">
+                    { description.unwrap_or_default() }
+                </span>
             </div>
         }
     }
 
+    /// The cells of every second table. Tables alternate between `hue` 0 and 1, to tell them apart.
     fn of_table(&self, hue: usize) -> Html {
         let d = self.squares(|cell| cell.hue % 2 == hue);
         html! { <path class={classes!("heat-table", (hue == 1).then_some("odd"))} key={hue} {d} /> }
     }
 
-    /// The cells whose worst state this is, with its sign where there is room.
-    fn of_state(&self, state: State) -> Html {
-        let is_so = |cell: &HeatCell| cell.worst == Some(state);
-        let name = state.name();
+    /// The cells whose worst flag is `flag`, with its symbol if the cells are large enough.
+    fn of_state(&self, flag: State) -> Html {
+        let has_flag = |cell: &HeatCell| cell.worst == Some(flag);
+        let name = flag.name();
         html! {
-            <g key={name} class={classes!("heat-state", state_class(state))}>
-                <path class="heat-fill" d={self.squares(is_so)} />
-                <path class="heat-sign" d={self.signs(state)} />
+            <g key={name} class={classes!("heat-state", state_class(flag))}>
+                <path class="heat-fill" d={self.squares(has_flag)} />
+                <path class="heat-sign" d={self.signs(flag)} />
             </g>
         }
     }
 
-    fn squares(&self, is_so: impl Fn(&HeatCell) -> bool) -> String {
-        let side = px(self.layout.side - 1.5);
-        let mut d = String::new();
-        for (at, _) in self.cells.iter().enumerate().filter(|(_, cell)| is_so(cell)) {
-            let (x, y) = self.layout.corner(at);
-            d.push_str(&format!("M{} {}h{side}v{side}h-{side}Z", px(x), px(y)));
+    /// SVG path data with a square for each cell that `includes` accepts.
+    fn squares(&self, includes: impl Fn(&HeatCell) -> bool) -> String {
+        let side = px(self.layout.side - CELL_GAP);
+        let mut path = String::new();
+        for (index, _) in self.cells.iter().enumerate().filter(|(_, cell)| includes(cell)) {
+            let (x, y) = self.layout.corner(index);
+            path.push_str(&format!("M{} {}h{side}v{side}h-{side}Z", px(x), px(y)));
         }
-        d
+        path
     }
 
-    fn outlines(&self, is_so: impl Fn(&HeatCell) -> bool) -> String {
-        let side = px(self.layout.side - 3.5);
-        let mut d = String::new();
-        for (at, _) in self.cells.iter().enumerate().filter(|(_, cell)| is_so(cell)) {
-            let (x, y) = self.layout.corner(at);
-            d.push_str(&format!("M{} {}v{side}", px(x + 1.0), px(y + 1.0)));
+    /// SVG path data with a line just inside the left edge of each cell that `includes` accepts.
+    fn outlines(&self, includes: impl Fn(&HeatCell) -> bool) -> String {
+        const INSET: f64 = 1.0;
+        let length = px(self.layout.side - (CELL_GAP + 2.0 * INSET));
+        let mut path = String::new();
+        for (index, _) in self.cells.iter().enumerate().filter(|(_, cell)| includes(cell)) {
+            let (x, y) = self.layout.corner(index);
+            path.push_str(&format!("M{} {}v{length}", px(x + INSET), px(y + INSET)));
         }
-        d
+        path
     }
 
-    fn signs(&self, state: State) -> String {
-        let mut d = String::new();
+    /// SVG path data with the symbol of `flag` in each cell whose worst flag it is. Empty if the
+    /// cells are too small.
+    fn signs(&self, flag: State) -> String {
+        let mut path = String::new();
         if self.layout.side < LEGIBLE {
-            return d;
+            return path;
         }
-        let half = (self.layout.side - 1.5) / 2.0;
+        let half = (self.layout.side - CELL_GAP) / 2.0;
         let cells = self.cells.iter().enumerate();
-        for (at, _) in cells.filter(|(_, cell)| cell.worst == Some(state)) {
-            let (x, y) = self.layout.corner(at);
-            // Each sign's strokes are relative to the point that it begins with.
-            d.push_str(&format!("M{} {}{}", px(x + half), px(y + half), state_sign(state)));
+        for (index, _) in cells.filter(|(_, cell)| cell.worst == Some(flag)) {
+            let (x, y) = self.layout.corner(index);
+            // A symbol's strokes are relative, so move to the cell's center first.
+            path.push_str(&format!("M{} {}{}", px(x + half), px(y + half), state_sign(flag)));
         }
-        d
+        path
     }
 
-    /// What the cells are called, where there is room; the cursor says it aloud.
-    fn names(&self, p: &Props) -> Html {
+    /// Each cell's Region ID and table name, as far as they fit. They are hidden from screen
+    /// readers, which get the cursor's label instead.
+    fn names(&self, props: &Props) -> Html {
         let side = self.layout.side;
         if side < NAMED {
             return Html::default();
         }
-        let name = |(at, cell): (usize, &HeatCell)| {
-            let (region, table) = cell.name(&p.rows)?;
-            let (x, y) = self.layout.corner(at);
-            let is_grave = cell.worst.is_some_and(|state| state_class(state) != "plain");
+        let name = |(index, cell): (usize, &HeatCell)| {
+            let (region, table) = cell.name(&props.rows)?;
+            let (x, y) = self.layout.corner(index);
+            let is_on_fill = cell.worst.is_some_and(|flag| state_class(flag) != "plain");
             Some(html! {
-                <g class={classes!("heat-name", is_grave.then_some("on-fill"))}>
+                <g class={classes!("heat-name", is_on_fill.then_some("on-fill"))}>
                     <text x={px(x + 5.0)} y={px(y + 15.0)}>{ region.to_string() }</text>
                     if NAMED_WHOLE <= side {
                         <text x={px(x + 5.0)} y={px(y + side - 8.0)}>{ table }</text>
@@ -237,69 +257,81 @@ impl Heat {
         }
     }
 
-    fn cursor(&self, p: &Props, id: &str) -> Html {
+    /// The outline around the cursor's cell. For screen readers it is the listbox's active option.
+    fn cursor(&self, props: &Props, id: &str) -> Html {
         let (x, y) = self.layout.corner(self.cursor);
         let side = px(self.layout.side - 0.5);
         let cell = self.cells.get(self.cursor);
-        let held = p.selected.and_then(EntityRef::region);
-        let is_held = cell.is_some_and(|cell| {
-            let rows = p.rows.iter().skip(cell.first).take(cell.count);
-            rows.into_iter().any(|row| Some(row.region) == held)
+        let selected_region = props.selected.and_then(EntityRef::region);
+        let is_selected = cell.is_some_and(|cell| {
+            let mut rows = props.rows.iter().skip(cell.first).take(cell.count);
+            rows.any(|row| Some(row.region) == selected_region)
         });
-        // What is under it, so that a context menu finds its region.
-        let region = cell.and_then(|cell| p.rows.get(cell.first));
-        let target = region.map(|row| format!("region:{}", row.region));
+        // `data-target` names the cell's first Region, so that a context menu can find it.
+        let first_row = cell.and_then(|cell| props.rows.get(cell.first));
+        let target = first_row.map(|row| format!("region:{}", row.region));
         html! {
             <rect class="heat-cursor" id={format!("{id}-cursor")} role="option"
-                aria-selected={is_held.to_string()} data-target={target}
-                aria-label={cell.map(|cell| cell.text(&p.rows, p.lang))}
+                aria-selected={is_selected.to_string()} data-target={target}
+                aria-label={cell.map(|cell| cell.text(&props.rows, props.lang))}
                 x={px(x - 0.5)} y={px(y - 0.5)} width={side.clone()} height={side} />
         }
     }
 
-    fn enter(&self, p: &Props, cell: usize) {
-        let Some(cell) = self.cells.get(cell) else { return };
+    /// Selects the cell's Region if it has only one, and otherwise zooms in on the cell.
+    fn enter(&self, props: &Props, cell_index: usize) {
+        let Some(cell) = self.cells.get(cell_index) else { return };
         if cell.count == 1 {
-            let region = p.rows.get(cell.first).map(|row| EntityRef::Region(row.region));
-            p.send.emit(Msg::Select(region));
+            let region = props.rows.get(cell.first).map(|row| EntityRef::Region(row.region));
+            props.send.emit(Msg::Select(region));
         } else {
-            let at = p.stretch.map_or(0, |(first, _)| first) + cell.first + cell.count / 2;
-            p.send.emit(Msg::Graph(GraphMsg::ZoomHeat(at, CLICK)));
+            let range_start = props.stretch.map_or(0, |(first, _)| first);
+            let center = range_start + cell.first + cell.count / 2;
+            props.send.emit(Msg::Graph(GraphMsg::ZoomHeat(center, CLICK)));
         }
     }
 
+    /// Activates the clicked cell. The mouse has already moved the cursor there.
     fn click(&self, ctx: &Context<Heat>, id: &str) -> Callback<yew::MouseEvent> {
-        let (id, layout) = (id.to_owned(), self.layout);
+        let id = id.to_owned();
+        let layout = self.layout;
         ctx.link().batch_callback(move |event: yew::MouseEvent| {
             let (x, y) = effects::point_in(&event, &id)?;
             layout.cell_at(x, y).map(|_| Pointing::Enter)
         })
     }
 
+    /// Zooms in or out around the cell under the mouse.
     fn wheel(&self, ctx: &Context<Heat>, id: &str) -> Callback<yew::WheelEvent> {
-        let p = ctx.props();
-        let (id, layout, send) = (id.to_owned(), self.layout, p.send.clone());
-        let firsts: Vec<usize> = self.cells.iter().map(|cell| cell.first).collect();
-        let (offset, is_near) = (p.stretch.map_or(0, |(first, _)| first), p.stretch.is_some());
+        let props = ctx.props();
+        let id = id.to_owned();
+        let layout = self.layout;
+        let send = props.send.clone();
+        let first_rows: Vec<usize> = self.cells.iter().map(|cell| cell.first).collect();
+        let range_start = props.stretch.map_or(0, |(first, _)| first);
+        let is_zoomed_in = props.stretch.is_some();
+
         Callback::from(move |event: yew::WheelEvent| {
-            let turn = event.delta_y();
-            if turn == 0.0 {
+            let delta = event.delta_y();
+            if delta == 0.0 {
                 return;
             }
-            let is_nearer = turn < 0.0;
             let Some((x, y)) = effects::point_in(&event, &id) else { return };
-            let Some(first) = layout.cell_at(x, y).and_then(|cell| firsts.get(cell)) else {
+            let Some(first_row) = layout.cell_at(x, y).and_then(|cell| first_rows.get(cell)) else {
                 return;
             };
-            if is_nearer || is_near {
+            // If there is nothing to zoom out of, the wheel scrolls the page as usual.
+            let zooms_in = delta < 0.0;
+            if zooms_in || is_zoomed_in {
                 event.prevent_default();
-                let factor = if is_nearer { TURN } else { 1.0 / TURN };
-                send.emit(Msg::Graph(GraphMsg::ZoomHeat(offset + first, factor)));
+                let factor = if zooms_in { TURN } else { 1.0 / TURN };
+                send.emit(Msg::Graph(GraphMsg::ZoomHeat(range_start + first_row, factor)));
             }
         })
     }
 }
 
+/// Reports which cell the mouse is over.
 fn pointing(ctx: &Context<Heat>, id: &str, layout: HeatLayout) -> Callback<yew::MouseEvent> {
     let id = id.to_owned();
     ctx.link().callback(move |event: yew::MouseEvent| {
@@ -308,38 +340,32 @@ fn pointing(ctx: &Context<Heat>, id: &str, layout: HeatLayout) -> Callback<yew::
     })
 }
 
+/// Handles the heatmap's keys. The component moves its own cursor; the model keeps the shown range.
 fn keys(ctx: &Context<Heat>) -> Callback<yew::KeyboardEvent> {
     let send = ctx.props().send.clone();
-    let by = (ctx.props().rows.len() / 4).max(1) as i64;
+    // A page key pans by a quarter of the shown Regions.
+    let pan_step = (ctx.props().rows.len() / 4).max(1) as i64;
     ctx.link().batch_callback(move |event: yew::KeyboardEvent| {
         if is_for_browser(&event) {
             return None;
         }
-        let mut graph = None;
-        let pointing = match event.key().as_str() {
-            "ArrowLeft" => Some(Pointing::Go(-1, 0)),
-            "ArrowRight" => Some(Pointing::Go(1, 0)),
-            "ArrowUp" => Some(Pointing::Go(0, -1)),
-            "ArrowDown" => Some(Pointing::Go(0, 1)),
-            "Enter" | "+" | "=" => Some(Pointing::Enter),
-            key => {
-                graph = match key {
-                    "Escape" | "0" | "Backspace" | "-" => Some(GraphMsg::Stretch(None)),
-                    "PageUp" => Some(GraphMsg::PanHeat(-by)),
-                    "PageDown" => Some(GraphMsg::PanHeat(by)),
-                    _ => None,
-                };
-                None
-            }
+        let (cursor_msg, range_msg) = match event.key().as_str() {
+            "ArrowLeft" => (Some(Pointing::Go(-1, 0)), None),
+            "ArrowRight" => (Some(Pointing::Go(1, 0)), None),
+            "ArrowUp" => (Some(Pointing::Go(0, -1)), None),
+            "ArrowDown" => (Some(Pointing::Go(0, 1)), None),
+            "Enter" | "+" | "=" => (Some(Pointing::Enter), None),
+            "Escape" | "0" | "Backspace" | "-" => (None, Some(GraphMsg::Stretch(None))),
+            "PageUp" => (None, Some(GraphMsg::PanHeat(-pan_step))),
+            "PageDown" => (None, Some(GraphMsg::PanHeat(pan_step))),
+            _ => return None,
         };
-        if pointing.is_some() || graph.is_some() {
-            event.prevent_default();
-            event.stop_propagation();
+        event.prevent_default();
+        event.stop_propagation();
+        if let Some(msg) = range_msg {
+            send.emit(Msg::Graph(msg));
         }
-        if let Some(graph) = graph {
-            send.emit(Msg::Graph(graph));
-        }
-        pointing
+        cursor_msg
     })
 }
 
@@ -349,18 +375,19 @@ fn px(length: f64) -> String {
     format!("{}{}.{}", if length < 0.0 { "-" } else { "" }, tenths / 10, tenths % 10)
 }
 
+/// The color, symbol and name of each flag.
 pub(super) fn legend(lang: Lang) -> Html {
-    let item = |state: State| {
+    let item = |flag: State| {
         html! {
-            <li class={classes!("heat-state", state_class(state))}>
+            <li class={classes!("heat-state", state_class(flag))}>
                 <svg width="14" height="14" viewBox="-7 -7 14 14" aria-hidden="true">
                     <path class="heat-fill" d="M-7 -7h14v14h-14z" />
-                    <path class="heat-sign" d={format!("M0 0{}", state_sign(state))} />
+                    <path class="heat-sign" d={format!("M0 0{}", state_sign(flag))} />
                 </svg>
-                { view::words::marks::state(state, lang) }
+                { view::words::marks::state(flag, lang) }
             </li>
         }
     };
-    let states = State::ALL.into_iter().filter(|state| *state != State::Learner);
-    html! { <ul class="heat-legend">{ for states.map(item) }</ul> }
+    let flags = State::ALL.into_iter().filter(|flag| *flag != State::Learner);
+    html! { <ul class="heat-legend">{ for flags.map(item) }</ul> }
 }

@@ -1,9 +1,10 @@
-//! The color and the shape of each Region state in the heatmap.
+//! The color and the symbol of each Region flag in the heatmap.
 
 use view::state::marks::State;
 
-pub(crate) fn state_class(state: State) -> &'static str {
-    match state {
+/// The CSS class that colors the cells with this flag.
+pub(crate) fn state_class(flag: State) -> &'static str {
+    match flag {
         State::Leaderless | State::Dead | State::Short | State::Down => "severe",
         State::Pending | State::Misbelieved => "doubtful",
         State::Merging | State::Splitting | State::Joint => "moving",
@@ -11,9 +12,9 @@ pub(crate) fn state_class(state: State) -> &'static str {
     }
 }
 
-/// The sign of a state, four pixels around the point where it begins: strokes relative to it.
-pub(crate) fn state_sign(state: State) -> &'static str {
-    match state {
+/// A flag's symbol as relative SVG path data. It extends four pixels around the current point.
+pub(crate) fn state_sign(flag: State) -> &'static str {
+    match flag {
         // A triangle.
         State::Leaderless => "m0 -4l4 7h-8z",
         // A cross.

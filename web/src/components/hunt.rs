@@ -1,4 +1,5 @@
-//! The dialog of "Find a difference".
+//! The dialog of "Find a difference". The search tries random runs until two releases end
+//! differently (a *hit*), and then shrinks that run to the steps that are needed.
 
 use explore::{Aspect, step_title};
 use scenario::library;
@@ -22,14 +23,15 @@ pub(crate) fn hunt_dialog(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <dialog id={HUNT} class="hunt" aria-labelledby={TITLE} data-testid="hunt"
             onclose={sends(send, HuntMsg::Closed.into())}>
-            if let Some(hunt) = &model.hunt { { content(hunt, model.lang, send) } }
+            if let Some(search) = &model.hunt { { content(search, model.lang, send) } }
         </dialog>
     }
 }
 
-fn content(hunt: &Hunt, lang: Lang, send: &Callback<Msg>) -> Html {
-    let [a, b] = hunt.releases;
-    let (headline, sentence) = match &hunt.phase {
+/// The headline for the search's phase, its progress, and its result with the buttons to go on.
+fn content(search: &Hunt, lang: Lang, send: &Callback<Msg>) -> Html {
+    let [a, b] = search.releases;
+    let (headline, sentence) = match &search.phase {
         Phase::Trying => (text!(lang, "hunt-trying"), text!(lang, "hunt-trying-how", a, b)),
         Phase::Shrinking => (text!(lang, "hunt-shrinking"), text!(lang, "hunt-shrinking-how")),
         Phase::Found(found) => {
@@ -40,15 +42,18 @@ fn content(hunt: &Hunt, lang: Lang, send: &Callback<Msg>) -> Html {
             (headline, text!(lang, "hunt-found-how"))
         }
         Phase::Nothing => (
-            text!(lang, "hunt-nothing", count = hunt.tries.len()),
+            text!(lang, "hunt-nothing", count = search.tries.len()),
             text!(lang, "hunt-nothing-how", a, b),
         ),
         Phase::Failed => (text!(lang, "hunt-failed"), text!(lang, "explore-failed")),
     };
-    let button = |key: &'static str, is_next: bool, msg: HuntMsg| {
+
+    // The primary button has the ID `NEXT`, by which it gets the focus.
+    let button = |key: &'static str, is_primary: bool, msg: HuntMsg| {
         html! {
-            <button type="button" class={is_next.then_some("primary")} id={is_next.then_some(NEXT)}
-                data-testid={key} onclick={sends(send, msg.into())}>{ lang.text(key) }</button>
+            <button type="button" class={is_primary.then_some("primary")}
+                id={is_primary.then_some(NEXT)} data-testid={key}
+                onclick={sends(send, msg.into())}>{ lang.text(key) }</button>
         }
     };
     html! {
@@ -60,86 +65,95 @@ fn content(hunt: &Hunt, lang: Lang, send: &Callback<Msg>) -> Html {
                 </div>
                 { button("close", false, HuntMsg::Closed) }
             </header>
-            { tries(hunt, lang) }
-            if !hunt.steps.is_empty() { { steps(hunt, lang) } }
-            if let Phase::Found(found) = &hunt.phase {
+            { tries(search, lang) }
+            if !search.steps.is_empty() { { steps(search, lang) } }
+            if let Phase::Found(found) = &search.phase {
                 { result(found, lang) }
                 <footer>
                     { button("hunt-play", true, HuntMsg::Play) }
                     { button("hunt-again", false, HuntMsg::Again) }
                     { commands(found, lang) }
                 </footer>
-            } else if matches!(hunt.phase, Phase::Nothing | Phase::Failed) {
+            } else if matches!(search.phase, Phase::Nothing | Phase::Failed) {
                 <footer>{ button("hunt-again", true, HuntMsg::Again) }</footer>
             }
         </div>
     }
 }
 
-/// A mark for each try, and a sentence on the hits that did not hold.
-fn tries(hunt: &Hunt, lang: Lang) -> Html {
-    let number = hunt.tries.len();
-    let mark = |it: &Try| match it {
+/// A mark for each try, and a sentence that lists the hits that were dropped again.
+fn tries(search: &Hunt, lang: Lang) -> Html {
+    let try_count = search.tries.len();
+    let mark = |result: &Try| match result {
         Try::Alike => html! { <i /> },
         Try::Hit => html! { <i class="hit" /> },
         Try::Dropped => html! { <i class="dropped" /> },
     };
-    let dropped = (1..=number).filter(|number| hunt.tries[number - 1] == Try::Dropped);
-    let dropped = Vec::from_iter(dropped.map(|number| number.to_string()));
-    let (count, numbers) = (dropped.len(), lang.list(&dropped));
+    let dropped: Vec<String> = (1..=try_count)
+        .filter(|number| search.tries[number - 1] == Try::Dropped)
+        .map(|number| number.to_string())
+        .collect();
+    let numbers = lang.list(&dropped);
     html! {
         <>
             <h3>{ lang.text("hunt-tries") }</h3>
             <div class="hunt-tries">
-                { for hunt.tries.iter().map(mark) }
-                if hunt.tries.last() == Some(&Try::Hit) {
-                    <b>{ text!(lang, "hunt-hit", number) }</b>
+                { for search.tries.iter().map(mark) }
+                if search.tries.last() == Some(&Try::Hit) {
+                    <b>{ text!(lang, "hunt-hit", number = try_count) }</b>
                 } else {
-                    <span>{ number }</span>
+                    <span>{ try_count }</span>
                 }
-                if 0 < count { <p>{ text!(lang, "hunt-dropped", count, numbers) }</p> }
+                if !dropped.is_empty() {
+                    <p>{ text!(lang, "hunt-dropped", count = dropped.len(), numbers) }</p>
+                }
             </div>
         </>
     }
 }
 
-/// The steps that were left out, and a card for each of the others.
-fn steps(hunt: &Hunt, lang: Lang) -> Html {
-    let words = |step: &Command| {
-        let title = step_title(step, &hunt.cluster.setup, lang);
-        let (what, detail) = title.split_once([':', '：']).unwrap_or((&title, ""));
-        (what.to_owned(), detail.trim().to_owned())
+/// The steps that shrinking has removed, struck through, and a card for each remaining step.
+fn steps(search: &Hunt, lang: Lang) -> Html {
+    // A title has the form "action: detail", with an ASCII or a Chinese colon.
+    let split_title = |step: &Command| {
+        let title = step_title(step, &search.cluster.setup, lang);
+        let (action, detail) = title.split_once([':', '：']).unwrap_or((&title, ""));
+        (action.to_owned(), detail.trim().to_owned())
     };
+    let removed = search.left_out.iter().map(split_title);
+    let remaining = search.steps.iter().map(split_title);
     html! {
         <>
             <h3>{ lang.text("hunt-steps") }</h3>
             <p class="hunt-left-out">
-                { for hunt.left_out.iter().map(|step| html! { <s>{ words(step).0 }</s> }) }
-                if !hunt.left_out.is_empty() { { lang.text("hunt-not-needed") } }
+                { for removed.map(|(action, _)| html! { <s>{ action }</s> }) }
+                if !search.left_out.is_empty() { { lang.text("hunt-not-needed") } }
             </p>
             <ol class="hunt-steps">
-                { for hunt.steps.iter().map(words).zip(1..).map(|((what, detail), number)| html! {
-                    <li><b>{ format!("{number}. {what}") }</b>{ detail }</li>
+                { for remaining.zip(1..).map(|((action, detail), number)| html! {
+                    <li><b>{ format!("{number}. {action}") }</b>{ detail }</li>
                 }) }
             </ol>
         </>
     }
 }
 
-/// How each release ends, and what is known of the cause.
+/// How the run ends in the affected release and in the spared one, and the known incident and fixes
+/// that match the difference.
 fn result(found: &Found, lang: Lang) -> Html {
-    let spared = [
+    let spared_keys = [
         (Aspect::LostWrites, "hunt-spared-lost-writes"),
         (Aspect::Unavailable, "hunt-spared-unavailable"),
         (Aspect::TiflashMissing, "hunt-spared-tiflash"),
     ];
-    let spared = spared.into_iter().find(|(aspect, _)| aspect.name() == found.aspect);
-    let spared = lang.text(spared.map_or("found-spared", |(_, key)| key));
-    let side = |at: usize, class: &'static str, outcome: &str| {
+    let matching = spared_keys.into_iter().find(|(harm, _)| harm.name() == found.aspect);
+    let spared_outcome = lang.text(matching.map_or("found-spared", |(_, key)| key));
+
+    let release_panel = |index: usize, class: &'static str, outcome: &str| {
         html! {
             <section {class}>
-                <h3>{ figure::release(found.story.releases[at], lang) }</h3>
-                if let Some(percent) = found.progress.get(at) {
+                <h3>{ figure::release(found.story.releases[index], lang) }</h3>
+                if let Some(percent) = found.progress.get(index) {
                     <p class="hunt-value">
                         <b>{ format!("{percent}%") }</b>{ lang.text("hunt-progress") }
                     </p>
@@ -152,8 +166,8 @@ fn result(found: &Found, lang: Lang) -> Html {
     html! {
         <>
             <div class="hunt-sides">
-                { side(0, "affected", found.story.title.get(lang)) }
-                { side(1, "spared", spared) }
+                { release_panel(0, "affected", found.story.title.get(lang)) }
+                { release_panel(1, "spared", spared_outcome) }
             </div>
             <p class="hunt-cause">
                 if let Some((_, title)) = incident {
@@ -167,7 +181,7 @@ fn result(found: &Found, lang: Lang) -> Html {
     }
 }
 
-/// The fold with the story's lines, and the behaviors that decide its end.
+/// A collapsed section with the found scenario's commands, and the behaviors that decide its end.
 fn commands(found: &Found, lang: Lang) -> Html {
     let lines = found.story.steps.iter().flat_map(|step| &step.lines);
     let lines = Vec::from_iter(lines.map(|line| line.request.to_string()));
@@ -175,7 +189,7 @@ fn commands(found: &Found, lang: Lang) -> Html {
         <details>
             <summary>{ lang.text("hunt-commands") }</summary>
             <pre>{ lines.join("\n") }</pre>
-            { for found.story.causes.iter().map(|it| html! { <p>{ it.text.get(lang) }</p> }) }
+            { for found.story.causes.iter().map(|cause| html! { <p>{ cause.text.get(lang) }</p> }) }
         </details>
     }
 }

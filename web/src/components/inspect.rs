@@ -1,5 +1,5 @@
-//! What an inspector says: blocks of rows, the worlds in one table. What they agree on stands once;
-//! where they differ, each has a line of its own with its letter.
+//! An inspector's content: blocks of rows, with all compared clusters in one table. A row on which
+//! the clusters agree appears once. Otherwise each variant has a line, with its clusters' letters.
 
 use std::rc::Rc;
 
@@ -17,6 +17,7 @@ use crate::model::inspect::Asked;
 pub(crate) struct Props {
     pub(crate) lang: Lang,
     pub(crate) blocks: Rc<Vec<SharedBlock>>,
+    /// The number of compared clusters.
     pub(crate) worlds: usize,
     pub(crate) send: Callback<Msg>,
 }
@@ -36,13 +37,14 @@ impl Component for Sheets {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let p = ctx.props();
-        let blocks = p.blocks.iter().enumerate();
-        html! { <>{ for blocks.map(|(at, block)| one_block(p, at, block)) }</> }
+        let props = ctx.props();
+        let blocks = props.blocks.iter().enumerate();
+        html! { <>{ for blocks.map(|(index, block)| one_block(props, index, block)) }</> }
     }
 }
 
-fn one_block(p: &Props, at: usize, block: &SharedBlock) -> Html {
+/// A block's heading, its table, its notes, and the tool output that belongs to it.
+fn one_block(props: &Props, block_index: usize, block: &SharedBlock) -> Html {
     html! {
         <section class="panel facts" key={block.heading.clone()}>
             <h3>{ &block.heading }</h3>
@@ -53,19 +55,19 @@ fn one_block(p: &Props, at: usize, block: &SharedBlock) -> Html {
                             { columns(block) }
                         }
                         <tbody>
-                            { for block.rows.iter().enumerate().map(|(row, shared)| {
-                                rows(p, &format!("why-{at}-{row}"), shared)
+                            { for block.rows.iter().enumerate().map(|(row_index, row)| {
+                                rows(props, &format!("why-{block_index}-{row_index}"), row)
                             }) }
                         </tbody>
                     </table>
                 </div>
             }
-            { for block.notes.iter().map(|(worlds, note)| html! {
-                <p class="mute">{ letters(p, worlds) }{ note }</p>
+            { for block.notes.iter().map(|(clusters, note)| html! {
+                <p class="mute">{ letters(props, clusters) }{ note }</p>
             }) }
-            { for block.codes.iter().map(|(worlds, code)| html! {
+            { for block.codes.iter().map(|(clusters, code)| html! {
                 <div class="tool">
-                    { letters(p, worlds) }
+                    { letters(props, clusters) }
                     <pre tabindex="0" aria-label={block.heading.clone()}>{ code }</pre>
                 </div>
             }) }
@@ -73,6 +75,7 @@ fn one_block(p: &Props, at: usize, block: &SharedBlock) -> Html {
     }
 }
 
+/// The table's head. The empty cells are above the labels, the letters and the *Why?* buttons.
 fn columns(block: &SharedBlock) -> Html {
     html! {
         <thead><tr>
@@ -87,27 +90,27 @@ fn columns(block: &SharedBlock) -> Html {
     }
 }
 
-fn rows(p: &Props, id: &str, shared: &SharedRow) -> Html {
+/// A table row for each variant of `shared`, under one label. `id_prefix` begins the IDs of their
+/// *Why?* buttons.
+fn rows(props: &Props, id_prefix: &str, shared: &SharedRow) -> Html {
     let class = classes!(shared.differs.then_some("apart"));
-    shared
-        .forms
-        .iter()
-        .enumerate()
-        .map(|(form, (worlds, row))| {
-            html! {
-                <tr class={class.clone()}>
-                    if form == 0 {
-                        <th scope="row" rowspan={shared.forms.len().to_string()}>
-                            { label(p, row) }
-                        </th>
-                    }
-                    <td class="of">{ letters_if(p, worlds, shared.differs) }</td>
-                    { for row.cells.iter().map(cell) }
-                    <td class="asks">{ ask(p, format!("{id}-{form}"), worlds, row) }</td>
-                </tr>
-            }
-        })
-        .collect()
+    let variants = shared.forms.iter().enumerate();
+    let table_rows = variants.map(|(index, (clusters, row))| {
+        let letters = if shared.differs { letters(props, clusters) } else { Html::default() };
+        html! {
+            <tr class={class.clone()}>
+                if index == 0 {
+                    <th scope="row" rowspan={shared.forms.len().to_string()}>
+                        { label(props, row) }
+                    </th>
+                }
+                <td class="of">{ letters }</td>
+                { for row.cells.iter().map(cell) }
+                <td class="asks">{ ask(props, format!("{id_prefix}-{index}"), clusters, row) }</td>
+            </tr>
+        }
+    });
+    table_rows.collect()
 }
 
 fn cell(value: &view::inspect::Value) -> Html {
@@ -129,14 +132,15 @@ fn cell(value: &view::inspect::Value) -> Html {
     }
 }
 
-fn label(p: &Props, row: &Row) -> Html {
+/// A row's label. If the row is about an entity, the label is a button that selects it.
+fn label(props: &Props, row: &Row) -> Html {
     match row.thing {
-        Some(thing) => html! {
+        Some(entity) => html! {
             <button type="button" class="link"
-                onclick={sends(&p.send, Msg::Select(Some(thing)))}
-                onmouseenter={sends(&p.send, Msg::Hover(Some(thing)))}
-                onmouseleave={sends(&p.send, Msg::Hover(None))}>
-                // A long name of a table breaks after its database.
+                onclick={sends(&props.send, Msg::Select(Some(entity)))}
+                onmouseenter={sends(&props.send, Msg::Hover(Some(entity)))}
+                onmouseleave={sends(&props.send, Msg::Hover(None))}>
+                // Let a long table name wrap after its database.
                 { for row.label.split_inclusive('.').map(|part| html! { <>{ part }<wbr /></> }) }
             </button>
         },
@@ -144,27 +148,22 @@ fn label(p: &Props, row: &Row) -> Html {
     }
 }
 
-fn ask(p: &Props, id: String, worlds: &[usize], row: &Row) -> Html {
-    match (row.why, worlds.first()) {
-        (Some(question), Some(&world)) => {
-            why_button(id, Asked { world, question }, &row.label, p.lang, &p.send)
-        }
-        (_, _) => Html::default(),
-    }
+/// The row's *Why?* button, if it has a question. It asks about the first of `clusters`.
+fn ask(props: &Props, id: String, clusters: &[usize], row: &Row) -> Html {
+    let (Some(question), Some(&cluster)) = (row.why, clusters.first()) else {
+        return Html::default();
+    };
+    why_button(id, Asked { world: cluster, question }, &row.label, props.lang, &props.send)
 }
 
-fn letters_if(p: &Props, worlds: &[usize], differs: bool) -> Html {
-    if differs { letters(p, worlds) } else { Html::default() }
-}
-
-/// The letters of the worlds, unless these are all.
-fn letters(p: &Props, worlds: &[usize]) -> Html {
-    if worlds.len() == p.worlds {
+/// The letters of `clusters`, such as "AC". Empty if these are all the clusters.
+fn letters(props: &Props, clusters: &[usize]) -> Html {
+    if clusters.len() == props.worlds {
         return Html::default();
     }
     html! {
-        <span class="who" title={p.lang.text("clusters-diverge")}>
-            { worlds.iter().map(|world| name(*world)).collect::<String>() }
+        <span class="who" title={props.lang.text("clusters-diverge")}>
+            { clusters.iter().map(|cluster| name(*cluster)).collect::<String>() }
         </span>
     }
 }

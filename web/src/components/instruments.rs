@@ -1,4 +1,5 @@
-//! The panel beside the clusters: the exercise, the answer to *Why?*, and the lab's instruments.
+//! The panel beside the clusters: the exercise, the answer to *Why?*, the console, and the lab's
+//! tools and inspectors.
 
 use scenario::MOST_WORLDS;
 use std::rc::Rc;
@@ -23,29 +24,32 @@ use crate::effects;
 use crate::model::inspect::SideMsg;
 use crate::model::{Mode, Model, Msg, Preference, ViewForm, WorldMsg};
 
-/// Whether the page has the panel. An answer to *Why?* alone lies over the page instead.
+/// Whether the page has the side panel. Without it, an answer to *Why?* is an overlay.
 pub(crate) fn has_panel(model: &Model) -> bool {
     let has_content = model.has_console() || has_exercise(model);
-    has_content && model.shows_run() && !model.is_concealed()
+    has_content && model.activity().shows_run() && !model.activity().hides_cluster()
 }
 
-/// The course has the exercise in a panel of its own.
+/// Whether the side panel shows the exercise. In the course, the lesson's own panel does.
 fn has_exercise(model: &Model) -> bool {
-    model.shows_exercise() && !model.is_in_course()
+    model.shows_exercise() && !model.activity().is_course()
 }
 
+/// The console. In the course it has another placeholder, and no button for the selection's menu.
 pub(super) fn console(model: &Model, send: &Callback<Msg>) -> Html {
-    let hint = if model.is_in_course() { "lesson-console-hint" } else { "console-hint" };
-    let held = (!model.is_in_course()).then(|| model.held_name());
+    let is_course = model.activity().is_course();
+    let hint = if is_course { "lesson-console-hint" } else { "console-hint" };
+    let selection = if is_course { None } else { Some(model.held_name()) };
     html! {
-        <ConsolePanel lang={model.lang} console={model.console.clone()} {held} {hint}
+        <ConsolePanel lang={model.lang} console={model.console.clone()} held={selection} {hint}
             worlds={model.frame.worlds.len()} target={model.target()} send={send.clone()} />
     }
 }
 
-/// The panel. It takes room from the clusters instead of covering them.
+/// The side panel. It takes room from the clusters instead of covering them.
 pub(crate) fn instruments(model: &Model, send: &Callback<Msg>) -> Html {
-    let (lang, is_lab) = (model.lang, model.mode == Mode::Lab);
+    let lang = model.lang;
+    let is_lab = model.mode == Mode::Lab;
     html! {
         <aside class="instruments" aria-label={lang.text("instruments")} data-testid="instruments">
             <h2 class="unseen">{ lang.text("instruments") }</h2>
@@ -64,13 +68,14 @@ pub(crate) fn instruments(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// What is simulated, and how it is shown.
+/// The top of the lab's panel: the scenario picker, the tools, the filter and the scenario's steps.
 fn setup(model: &Model, send: &Callback<Msg>) -> Html {
-    // A user's scenario can state a limit here, such as that it is a sample of a larger cluster.
+    // A user's scenario may state a limit in its opening, such as being a sample of a real cluster.
     let has_opening = model.is_opening() || model.own_title().is_some();
     let opening = model.run().scenario().opening.get(model.lang);
-    let (lang, shows_tools) = (model.lang, model.side.shows_tools);
-    // A filter that hides Regions must not be hidden itself, nor the way back to the picture.
+    let lang = model.lang;
+    let shows_tools = model.side.shows_tools;
+    // Keep the filter bar visible while it hides Regions, or has the way back to the picture.
     let is_view_changed = !model.graph.text.is_empty() || model.view_form() != ViewForm::Picture;
     html! {
         <div class="setup">
@@ -90,7 +95,7 @@ fn setup(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// What changes the clusters, beside the console.
+/// The lab's tools other than the console: the build forms, the palette, and each cluster's tools.
 fn tools(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <>
@@ -105,13 +110,14 @@ fn tools(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
+/// The dropdown that opens another incident or cluster from the library.
 fn scenarios(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
-    let open = model.runs.on_screen().run().scenario().id.clone();
-    let own = model.own_title().map(|title| title.get(lang).to_owned());
+    let open_id = model.runs.on_screen().run().scenario().id.clone();
+    let custom_title = model.own_title().map(|title| title.get(lang).to_owned());
     let label = lang.text(if model.has_steps() { "incident" } else { "cluster" });
     html! {
-        <Scenarios {lang} {label} incidents={model.incidents.clone()} {open} {own}
+        <Scenarios {lang} {label} incidents={model.incidents.clone()} {open_id} {custom_title}
             send={send.clone()} />
     }
 }
@@ -121,23 +127,27 @@ struct ScenariosProps {
     lang: Lang,
     label: &'static str,
     incidents: Rc<[(&'static str, Text)]>,
-    /// The ID of the scenario on the screen, and its title if it is not in the list.
-    open: String,
-    own: Option<String>,
+    /// The ID of the scenario on the screen.
+    open_id: String,
+    /// The title of that scenario, if it is the user's own and therefore not among `incidents`.
+    custom_title: Option<String>,
     send: Callback<Msg>,
 }
 
+/// A dropdown of the library's scenarios. A user's own scenario is an extra option at the top.
 #[component]
 fn Scenarios(props: &ScenariosProps) -> Html {
-    let ScenariosProps { lang, label, ref incidents, ref open, ref own, ref send } = *props;
+    let ScenariosProps { lang, label, ref incidents, ref open_id, ref custom_title, ref send } =
+        *props;
     let onchange = send.reform(|event: Event| Msg::Open(effects::value_of(&event)));
     html! {
         <select {onchange} aria-label={label} data-testid="incident">
-            if let Some(title) = own {
+            if let Some(title) = custom_title {
                 <option value="" selected=true>{ title.clone() }</option>
             }
             { for incidents.iter().map(|(id, title)| {
-                let selected = own.is_none() && id == open;
+                // The key changes with the selection, or the browser would keep an earlier one.
+                let selected = custom_title.is_none() && id == open_id;
                 html! {
                     <option key={format!("{id} {selected}")} value={*id} {selected}>
                         { title.get(lang) }
@@ -150,13 +160,14 @@ fn Scenarios(props: &ScenariosProps) -> Html {
 
 /// A cluster's behaviors and invariants, and the buttons that copy and remove it.
 fn cluster_tools(model: &Model, index: usize, send: &Callback<Msg>) -> Html {
-    let (lang, worlds) = (model.lang, model.frame.worlds.len());
-    let knobs = model.runs.on_screen().knobs()[index].1;
-    let button = |key: &'static str, sign: &'static str, id: &str, msg: WorldMsg| {
+    let lang = model.lang;
+    let cluster_count = model.frame.worlds.len();
+    let knobs = model.runs.on_screen().knobs()[index].behaviors;
+    let button = |key: &'static str, symbol: &'static str, id: &str, msg: WorldMsg| {
         html! {
             <button type="button" class="quiet" title={lang.text(key)} aria-label={lang.text(key)}
                 data-testid={format!("{id}-{index}")} onclick={sends(send, Msg::World(msg))}>
-                { sign }
+                { symbol }
             </button>
         }
     };
@@ -164,10 +175,10 @@ fn cluster_tools(model: &Model, index: usize, send: &Callback<Msg>) -> Html {
         <div key={index} role="group" aria-label={name(index)}>
             <span class="letter">{ name(index) }</span>
             <KnobPanel world={index} {lang} {knobs} send={send.clone()} />
-            if worlds < MOST_WORLDS {
+            if cluster_count < MOST_WORLDS {
                 { button("cluster-copy", "+", "copy-world", WorldMsg::Copy(index)) }
             }
-            if 1 < worlds {
+            if 1 < cluster_count {
                 { button("cluster-remove", "✕", "remove-world", WorldMsg::Remove(index)) }
             }
             { invariants(model, index) }
@@ -175,15 +186,19 @@ fn cluster_tools(model: &Model, index: usize, send: &Callback<Msg>) -> Html {
     }
 }
 
-fn invariants(model: &Model, index: usize) -> Html {
+/// A lamp that shows whether the cluster's invariants hold. Its tooltip names the first violation.
+fn invariants(model: &Model, cluster_index: usize) -> Html {
     let lang = model.lang;
-    let (class, sign, title) = match model.world(index).broken.first() {
+    let (class, symbol, title) = match model.world(cluster_index).broken.first() {
         None => ("lamp ok", "✓", lang.text("invariants-hold").to_owned()),
-        Some(broken) => ("lamp bad", "✗", format!("{}: {broken}", lang.text("invariants-broken"))),
+        Some(violation) => {
+            ("lamp bad", "✗", format!("{}: {violation}", lang.text("invariants-broken")))
+        }
     };
-    html! { <span {class} role="img" aria-label={title.clone()} {title}>{ sign }</span> }
+    html! { <span {class} role="img" aria-label={title.clone()} {title}>{ symbol }</span> }
 }
 
+/// The buttons that show the Regions as a picture, a heatmap or a table.
 fn forms(model: &Model, send: &Callback<Msg>) -> Html {
     let button = |form: ViewForm| {
         let is_on = form == model.view_form();

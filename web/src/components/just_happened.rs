@@ -1,4 +1,4 @@
-//! Recent events, newest first, and where the worlds diverge.
+//! The list of recent events, newest first, and the point at which the compared clusters diverge.
 
 use std::rc::Rc;
 
@@ -18,6 +18,7 @@ pub(crate) struct Props {
     pub(crate) lang: Lang,
     pub(crate) items: Rc<Vec<Item>>,
     pub(crate) divergence: Option<Rc<DivergenceText>>,
+    /// The text to show while there are no events.
     pub(crate) nothing: String,
     pub(crate) send: Callback<Msg>,
 }
@@ -33,18 +34,18 @@ impl Component for JustHappened {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { lang, items, divergence, nothing, send } = ctx.props();
+        let Props { lang, items, divergence, nothing: empty_text, send } = ctx.props();
         html! {
             <section class="panel happened" data-testid="happened"
                 aria-label={lang.text("tab-story")}>
-                if let Some(found) = divergence {
-                    { diverged(found, *lang, send) }
+                if let Some(divergence) = divergence {
+                    { diverged(divergence, *lang, send) }
                 }
                 if items.is_empty() {
-                    <p class="mute">{ nothing }</p>
+                    <p class="mute">{ empty_text }</p>
                 } else {
-                    <ol>{ for items.iter().enumerate().map(|(at, item)| {
-                        sentence(at, item, *lang, send)
+                    <ol>{ for items.iter().enumerate().map(|(index, item)| {
+                        sentence(index, item, *lang, send)
                     }) }</ol>
                 }
             </section>
@@ -52,24 +53,26 @@ impl Component for JustHappened {
     }
 }
 
-fn sentence(place: usize, item: &Item, lang: Lang, send: &Callback<Msg>) -> Html {
-    let worlds: Vec<String> = item.worlds.iter().map(|world| name(*world)).collect();
+/// An event with its time, the letters of the clusters in which it happened, and a *Why?* button.
+fn sentence(index: usize, item: &Item, lang: Lang, send: &Callback<Msg>) -> Html {
+    let letters: Vec<String> = item.worlds.iter().map(|cluster| name(*cluster)).collect();
     let class = classes!((item.importance == Importance::Major).then_some("turning"));
-    let at = Elapsed(item.at).to_string();
+    let time = Elapsed(item.at).to_string();
     html! {
         <li {class}>
-            <time>{ at }</time>
-            <span class="who">{ worlds.join("") }</span>
+            <time>{ time }</time>
+            <span class="who">{ letters.join("") }</span>
             <span>
                 { &item.text }
                 { for item.asked.map(|asked| {
-                    why_button(format!("why-story-{place}"), asked, &item.text, lang, send)
+                    why_button(format!("why-story-{index}"), asked, &item.text, lang, send)
                 }) }
             </span>
         </li>
     }
 }
 
+/// A link to the moment at which the clusters diverge, and what happened there on each side.
 fn diverged(divergence: &DivergenceText, lang: Lang, send: &Callback<Msg>) -> Html {
     let at = divergence.at;
     html! {

@@ -1,4 +1,4 @@
-//! The behaviours of a world as switches, each value with where it comes from.
+//! A cluster's release behaviors as switches. Each value is labelled with its source.
 
 use sim::Knobs;
 use view::Lang;
@@ -17,13 +17,13 @@ pub(crate) struct Props {
     pub(crate) send: Callback<Msg>,
 }
 
-/// The switches, folded away; they are made when they are unfolded.
+/// A collapsible panel. Its switches are rendered only while it is open.
 pub(crate) struct KnobPanel {
     is_open: bool,
 }
 
 impl Component for KnobPanel {
-    /// Whether it is unfolded.
+    /// Whether the panel is now open.
     type Message = bool;
     type Properties = Props;
 
@@ -52,21 +52,30 @@ impl Component for KnobPanel {
     }
 }
 
-fn switches(world: usize, lang: Lang, knobs: &Knobs, send: &Callback<Msg>) -> Html {
-    Knob::ALL.iter().map(|knob| switch(world, *knob, lang, knobs, send)).collect()
+fn switches(cluster: usize, lang: Lang, behaviors: &Knobs, send: &Callback<Msg>) -> Html {
+    Knob::ALL.iter().map(|behavior| switch(cluster, *behavior, lang, behaviors, send)).collect()
 }
 
-fn switch(world: usize, knob: Knob, lang: Lang, knobs: &Knobs, send: &Callback<Msg>) -> Html {
-    let chosen = knob.get(knobs);
+/// A behavior's question, and a button for each possible value. `behaviors` has the current one.
+fn switch(
+    cluster: usize,
+    behavior: Knob,
+    lang: Lang,
+    behaviors: &Knobs,
+    send: &Callback<Msg>,
+) -> Html {
+    let chosen = behavior.get(behaviors);
+    let question = knob::question(behavior, lang);
+    let values = knob::values(behavior, lang).into_iter().enumerate();
     html! {
-        <div class="knob" key={knob.field()} role="group" aria-label={knob::question(knob, lang)}>
-            <span class="question">{ knob::question(knob, lang) }</span>
+        <div class="knob" key={behavior.field()} role="group" aria-label={question}>
+            <span class="question">{ question }</span>
             <span class="segments">
-                { for knob::values(knob, lang).into_iter().enumerate().map(|(index, value)| html! {
+                { for values.map(|(index, value)| html! {
                     <button type="button" class={classes!((index == chosen).then_some("on"))}
                         aria-pressed={(index == chosen).to_string()}
-                        data-testid={format!("knob-{world}-{}-{index}", knob.field())}
-                        onclick={sends(send, Msg::SetKnob(world, knob, index))}>
+                        data-testid={format!("knob-{cluster}-{}-{index}", behavior.field())}
+                        onclick={sends(send, Msg::SetKnob(cluster, behavior, index))}>
                         { value.label }<small>{ value.source }</small>
                     </button>
                 }) }

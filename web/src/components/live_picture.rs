@@ -1,4 +1,5 @@
-//! The scene with its clicks and keys. It is drawn without the page around it.
+//! The scene (the picture of the clusters) with its click and key handlers. It is rendered
+//! independently of the page around it.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -18,7 +19,7 @@ use crate::model::pictures::Shown;
 use crate::model::viewing::ViewMsg;
 use crate::model::{Msg, ScreenMsg};
 
-/// Carries each frame straight to the scene's component, so that the page is not rendered for it.
+/// Passes each frame straight to the scene's component, so that the page need not be rendered.
 #[derive(Default)]
 pub(crate) struct SceneFeed {
     shown: RefCell<Shown>,
@@ -26,6 +27,7 @@ pub(crate) struct SceneFeed {
 }
 
 impl SceneFeed {
+    /// Stores a frame's drawing, and has the scene rendered again if it differs from the last.
     pub(crate) fn publish(&self, shown: Shown) {
         if *self.shown.borrow() != shown {
             self.shown.replace(shown);
@@ -52,7 +54,7 @@ pub(crate) struct Props {
 pub(crate) struct LivePicture {
     root: NodeRef,
     shown: Shown,
-    /// The animations of its tracks, once the browser has been handed them.
+    /// The browser's running animations of `shown.tracks`. Dropping them cancels them.
     glide: Vec<Playing>,
 }
 
@@ -74,6 +76,7 @@ impl Component for LivePicture {
         true
     }
 
+    /// Starts the drawing's animations, once its elements exist.
     fn rendered(&mut self, _ctx: &Context<Self>, _first: bool) {
         if self.glide.is_empty()
             && let (Some(root), Some(tracks)) = (self.root.cast(), &self.shown.tracks)
@@ -83,8 +86,9 @@ impl Component for LivePicture {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let (send, Shown { drawing, messages: flying, .. }) = (&ctx.props().send, &self.shown);
-        let pointing = |is_inside| {
+        let send = &ctx.props().send;
+        let Shown { drawing, messages: flying, .. } = &self.shown;
+        let on_hover = |is_inside| {
             when(send, move |event: PointerEvent| {
                 (event.pointer_type() == "mouse").then(|| ViewMsg::Pointing(is_inside).into())
             })
@@ -93,7 +97,7 @@ impl Component for LivePicture {
             <div class="live-picture" ref={self.root.clone()}
                 onclick={when(send, |event| click(&event))}
                 onkeydown={when(send, |event| key(&event))}
-                onpointerenter={pointing(true)} onpointerleave={pointing(false)}>
+                onpointerenter={on_hover(true)} onpointerleave={on_hover(false)}>
                 if !drawing.items.is_empty() {
                     <SceneView drawing={drawing.clone()} interactive=true />
                     { messages(drawing, flying) }
@@ -103,22 +107,32 @@ impl Component for LivePicture {
     }
 }
 
+/// The message for a click on a part of the scene, or `None` for a click beside the parts.
 fn click(event: &MouseEvent) -> Option<Msg> {
     let (target, anchor) = screen::part_of(event)?;
     // A screen reader's click has no position.
-    let at = if event.detail() == 0 { anchor } else { (event.client_x(), event.client_y()) };
-    Some(ScreenMsg::Touch(target, screen::cluster_of(event)?, Some(at)).into())
+    let position = if event.detail() == 0 { anchor } else { (event.client_x(), event.client_y()) };
+    Some(ScreenMsg::Touch(target, screen::cluster_of(event)?, Some(position)).into())
 }
 
+/// Handles a key on the focused part of the scene: Enter and Space click it, and the arrow keys
+/// move the focus to a neighboring part.
 fn key(event: &KeyboardEvent) -> Option<Msg> {
-    let (target, at) = screen::part_of(event).filter(|_| !is_for_browser(event))?;
+    if is_for_browser(event) {
+        return None;
+    }
+    let (target, anchor) = screen::part_of(event)?;
     let key = event.key();
     if matches!(key.as_str(), "Enter" | " ") {
         event.prevent_default();
-        let world = screen::cluster_of(event)?;
-        return (!event.repeat()).then(|| ScreenMsg::Touch(target, world, Some(at)).into());
+        if event.repeat() {
+            return None;
+        }
+        let cluster = screen::cluster_of(event)?;
+        return Some(ScreenMsg::Touch(target, cluster, Some(anchor)).into());
     }
-    screen::walk(at, direction(&key)?);
+
+    screen::walk(anchor, direction(&key)?);
     event.prevent_default();
     None
 }

@@ -1,4 +1,4 @@
-//! The log in TiKV's own format, repeats folded.
+//! The log panel: each cluster's log in TiKV's format, with repeated lines shown once.
 
 use std::rc::Rc;
 
@@ -16,7 +16,7 @@ pub(crate) struct Props {
     pub(crate) lang: Lang,
     pub(crate) filter: LogFilter,
     pub(crate) logs: Rc<Vec<Vec<LogEntry>>>,
-    /// How many lines each world's log has.
+    /// The number of lines in each cluster's log.
     pub(crate) lines: Vec<u64>,
     pub(crate) send: Callback<Msg>,
 }
@@ -32,21 +32,21 @@ impl Component for LogPanel {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let p = ctx.props();
-        let worlds = p.logs.iter().zip(&p.lines).enumerate();
+        let props = ctx.props();
+        let logs = props.logs.iter().zip(&props.lines).enumerate();
         html! {
             <section class="panel logs" data-testid="log">
                 <h3>
-                    { p.lang.text("log") }
-                    <span class="segments" role="group" aria-label={p.lang.text("log")}>
-                        { switch(p, LogFilter::Trouble, "log-warnings") }
-                        { switch(p, LogFilter::All, "log-all") }
+                    { props.lang.text("log") }
+                    <span class="segments" role="group" aria-label={props.lang.text("log")}>
+                        { switch(props, LogFilter::Trouble, "log-warnings") }
+                        { switch(props, LogFilter::All, "log-all") }
                     </span>
                 </h3>
                 <div class="log" tabindex="0" role="log" aria-live="off"
-                    aria-label={p.lang.text("log")}>
-                    { for worlds.map(|(world, (log, lines))| {
-                        world_log(p.lang, world, log, *lines)
+                    aria-label={props.lang.text("log")}>
+                    { for logs.map(|(cluster, (log, line_count))| {
+                        world_log(props.lang, cluster, log, *line_count)
                     }) }
                 </div>
             </section>
@@ -54,21 +54,22 @@ impl Component for LogPanel {
     }
 }
 
-fn switch(p: &Props, filter: LogFilter, word: &'static str) -> Html {
-    let pressed = p.filter == filter;
+fn switch(props: &Props, filter: LogFilter, label_key: &'static str) -> Html {
+    let pressed = props.filter == filter;
     html! {
         <button type="button" class={classes!(pressed.then_some("on"))}
             aria-pressed={pressed.to_string()}
-            onclick={sends(&p.send, Msg::Prefer(Preference::Log(filter)))}>
-            { p.lang.text(word) }
+            onclick={sends(&props.send, Msg::Prefer(Preference::Log(filter)))}>
+            { props.lang.text(label_key) }
         </button>
     }
 }
 
-fn world_log(lang: Lang, world: usize, log: &[LogEntry], lines: u64) -> Html {
+/// One cluster's log, headed by its letter and its number of lines.
+fn world_log(lang: Lang, cluster: usize, log: &[LogEntry], line_count: u64) -> Html {
     html! {
-        <div class="world-log" key={world}>
-            <h4><span class="letter">{ name(world) }</span><small>{ lines }</small></h4>
+        <div class="world-log" key={cluster}>
+            <h4><span class="letter">{ name(cluster) }</span><small>{ line_count }</small></h4>
             if log.is_empty() {
                 <p class="mute">{ lang.text("log-empty") }</p>
             }
@@ -77,7 +78,7 @@ fn world_log(lang: Lang, world: usize, log: &[LogEntry], lines: u64) -> Html {
     }
 }
 
-/// Lines have no keys: a new one changes texts and not the page's tree.
+/// A log line. Lines have no Yew keys, so that a new line changes only texts and not the DOM tree.
 pub(super) fn entry(entry: &LogEntry) -> Html {
     let class = match entry.level {
         Level::Info => "line",

@@ -12,24 +12,24 @@ use crate::model::Msg;
 use crate::model::menu::{Item, Menu, MenuMsg, Note};
 use crate::model::overlays::Go;
 
-/// The most commands that are shown under an action.
+/// An action with more commands shows only the number of the rest.
 const MOST_LINES: usize = 5;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
     pub(crate) lang: Lang,
     pub(crate) menu: Menu,
-    /// For which worlds its lines are.
+    /// The names of the clusters that the commands are sent to.
     pub(crate) target: String,
     pub(crate) send: Callback<Msg>,
 }
 
-/// The open menu. It takes the focus, and gives it back.
+/// The open menu. It takes the focus, and restores it when it closes.
 pub(crate) struct MenuBox {
     before: Focus,
-    /// What it was opened for: there it stays when it turns to another thing.
+    /// The entity that the menu was opened for. The menu stays there if it turns to another one.
     opened: Option<EntityRef>,
-    /// The name and length of the menu that was placed. Another one has another size.
+    /// The name and item count when the menu was last positioned. If they change, so does its size.
     placed: Option<(String, usize)>,
 }
 
@@ -58,8 +58,8 @@ impl Component for MenuBox {
                         <button type="button" class="quiet" aria-label={lang.text("close")}
                             onclick={sends(send, MenuMsg::Close.into())}>{ "✕" }</button>
                     </p>
-                    if let Some(shown) = &menu.note {
-                        { note(shown, &menu.name, *lang, send) }
+                    if let Some(current_note) = &menu.note {
+                        { note(current_note, &menu.name, *lang, send) }
                     } else {
                         <div class="menu" id="menu" role="menu" tabindex="0" aria-label={label}
                             aria-activedescendant={item_id(menu.active)}
@@ -74,11 +74,12 @@ impl Component for MenuBox {
         }
     }
 
+    /// Positions and focuses the menu if its content is new, and scrolls to the active item.
     fn rendered(&mut self, ctx: &Context<Self>, _first: bool) {
         let menu = &ctx.props().menu;
-        let shown = Some((menu.name.clone(), menu.items.len()));
-        if self.placed != shown {
-            self.placed = shown;
+        let content = Some((menu.name.clone(), menu.items.len()));
+        if self.placed != content {
+            self.placed = content;
             effects::place("menu-box", self.opened, menu.place.at, menu.place.button.as_deref());
             effects::focus("menu");
         }
@@ -90,25 +91,28 @@ impl Component for MenuBox {
     }
 }
 
-fn item_id(at: usize) -> String {
-    format!("menu-item-{at}")
+fn item_id(index: usize) -> String {
+    format!("menu-item-{index}")
 }
 
+/// Splits the menu's items into groups of neighbors, and returns each group's range of indices.
+/// Actions are grouped by their `group`, and other items by their kind.
 fn groups(menu: &Menu) -> Vec<std::ops::Range<usize>> {
-    let same = |a: &Item, b: &Item| match (a, b) {
+    let is_same_group = |a: &Item, b: &Item| match (a, b) {
         (Item::Act(a), Item::Act(b)) => a.group == b.group,
         (Item::Fitting(_), Item::Open(..)) => true,
         _ => std::mem::discriminant(a) == std::mem::discriminant(b),
     };
-    let mut from = 0;
-    let chunks = menu.items.chunk_by(same).map(|chunk| {
-        let range = from..from + chunk.len();
-        from = range.end;
+    let mut start = 0;
+    let chunks = menu.items.chunk_by(is_same_group).map(|chunk| {
+        let range = start..start + chunk.len();
+        start = range.end;
         range
     });
     chunks.collect()
 }
 
+/// The menu's items in the range `group`, under a heading if their kind has one.
 fn section(menu: &Menu, group: std::ops::Range<usize>, lang: Lang, send: &Callback<Msg>) -> Html {
     let title = match &menu.items[group.start] {
         Item::Act(action) => Some(action.group.title(lang)),
@@ -118,34 +122,35 @@ fn section(menu: &Menu, group: std::ops::Range<usize>, lang: Lang, send: &Callba
     html! {
         <div class="menu-group" role="group" aria-label={title} key={group.start}>
             if let Some(title) = title { <div class="menu-head" aria-hidden="true">{ title }</div> }
-            { for group.map(|at| item(menu, at, lang, send)) }
+            { for group.map(|index| item(menu, index, lang, send)) }
         </div>
     }
 }
 
-fn item(menu: &Menu, at: usize, lang: Lang, send: &Callback<Msg>) -> Html {
-    let item = &menu.items[at];
-    let is_active = menu.active == at;
-    let (idle, severe) = match item {
-        Item::Act(Action { idle, care, .. }) => (idle.is_some(), *care == Care::Dangerous),
+/// A menu item: its label, and its commands, the reason why it is disabled, or a submenu's arrow.
+fn item(menu: &Menu, index: usize, lang: Lang, send: &Callback<Msg>) -> Html {
+    let item = &menu.items[index];
+    let is_active = menu.active == index;
+    let (is_disabled, is_dangerous) = match item {
+        Item::Act(action) => (action.idle.is_some(), action.care == Care::Dangerous),
         _ => (false, false),
     };
     let class = classes!(
         "menu-item",
         is_active.then_some("active"),
-        idle.then_some("idle"),
-        severe.then_some("severe"),
+        is_disabled.then_some("idle"),
+        is_dangerous.then_some("severe"),
     );
     html! {
-        <div {class} id={item_id(at)} role="menuitem" key={at} tabindex="-1"
-            title={severe.then(|| lang.text("cannot-be-undone"))}
-            aria-disabled={idle.then_some("true")}
-            onmouseenter={sends(send, MenuMsg::Point(at).into())}
-            onclick={sends(send, MenuMsg::Choose(Some(at)).into())}>
+        <div {class} id={item_id(index)} role="menuitem" key={index} tabindex="-1"
+            title={is_dangerous.then(|| lang.text("cannot-be-undone"))}
+            aria-disabled={is_disabled.then_some("true")}
+            onmouseenter={sends(send, MenuMsg::Point(index).into())}
+            onclick={sends(send, MenuMsg::Choose(Some(index)).into())}>
             <span class="menu-label">{ item.label().to_owned() }</span>
             { match item {
                 _ if item.needs_zone().is_some() => html! { <b aria-hidden="true">{ "›" }</b> },
-                Item::Act(Action { idle: Some(why), .. }) => html! { <em>{ why }</em> },
+                Item::Act(Action { idle: Some(reason), .. }) => html! { <em>{ reason }</em> },
                 Item::Act(action) => html! { <code>{ action.request.to_string() }</code> },
                 Item::Fitting(choice) | Item::InZone(choice) => lines(&choice.requests),
                 Item::Open(..) | Item::Edit(..) => Html::default(),
@@ -155,12 +160,15 @@ fn item(menu: &Menu, at: usize, lang: Lang, send: &Callback<Msg>) -> Html {
     }
 }
 
+/// The first few commands of an action, followed by the number of the others.
 fn lines(requests: &[Request]) -> Html {
     let shown = requests.iter().take(MOST_LINES).map(Request::to_string);
-    let rest = (MOST_LINES < requests.len()).then(|| format!("+{}", requests.len() - MOST_LINES));
+    let hidden_count = requests.len().saturating_sub(MOST_LINES);
+    let rest = (hidden_count > 0).then(|| format!("+{hidden_count}"));
     shown.chain(rest).map(|line| html! { <code>{ line }</code> }).collect()
 }
 
+/// A note in place of the items: a refused command with its error, a text, and a *Why?* button.
 fn note(note: &Note, name: &str, lang: Lang, send: &Callback<Msg>) -> Html {
     let onkeydown = when(send, |event: KeyboardEvent| {
         event.stop_propagation();
@@ -184,6 +192,7 @@ fn note(note: &Note, name: &str, lang: Lang, send: &Callback<Msg>) -> Html {
     }
 }
 
+/// The message for a key press in the menu, or `None` to leave the key to the browser.
 fn key(event: KeyboardEvent) -> Option<Msg> {
     let key = event.key();
     let msg = match key.as_str() {

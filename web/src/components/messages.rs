@@ -1,5 +1,5 @@
-//! The messages over the scene. They have an SVG element of their own, so that one that comes or
-//! goes does not have the scene painted again.
+//! The cluster's messages, drawn over the scene. They have their own SVG element, so that adding or
+//! removing a message does not repaint the scene.
 
 use std::rc::Rc;
 
@@ -8,8 +8,10 @@ use yew::{Component, Context, Html, NodeRef, Properties, html};
 
 use crate::effects::animation::{self, Playing};
 
+/// The SVG layer with all messages. One that is moving is animated; any other is drawn in place.
 pub(super) fn messages(drawing: &Drawing, messages: &[Rc<Message>]) -> Html {
-    let one = |message: &Rc<Message>| {
+    let draw = |message: &Rc<Message>| {
+        // The same ID can occur in each of up to four clusters.
         let key = message.id << 2 | message.side as u64;
         match message.leg {
             Some(_) => html! { <Flight {key} message={message.clone()} /> },
@@ -18,7 +20,7 @@ pub(super) fn messages(drawing: &Drawing, messages: &[Rc<Message>]) -> Html {
     };
     html! {
         <svg class="p-messages" viewBox={drawing.view_box()} font-size={px(drawing.em)}
-            aria-hidden="true">{ for messages.iter().map(one) }</svg>
+            aria-hidden="true">{ for messages.iter().map(draw) }</svg>
     }
 }
 
@@ -33,7 +35,7 @@ impl PartialEq for Props {
     }
 }
 
-/// A message that the browser moves. It is handed over again only if its way or its label changes.
+/// A message that the browser animates. Its animation restarts only if its path or label changes.
 struct Flight {
     group: NodeRef,
     flying: Option<Playing>,

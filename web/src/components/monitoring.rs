@@ -9,25 +9,25 @@ use super::with_code;
 use super::world::{name, release_name};
 use crate::model::Model;
 
-/// The monitoring of the run on the screen, at the moment that is shown. It fits its container.
+/// A dashboard for each cluster on the screen, up to the shown moment. It fits its container.
 pub(crate) fn monitoring(model: &Model) -> Html {
-    let worlds = model.runs.on_screen().run().worlds();
-    let one = |(index, world): (usize, &scenario::World)| {
-        let window = Window::until(&world.cluster, model.frame.at);
+    let clusters = model.runs.on_screen().run().worlds();
+    let dashboard = |(index, simulated): (usize, &scenario::World)| {
+        let window = Window::until(&simulated.cluster, model.frame.at);
         html! {
             <div key={index}>
-                if 1 < worlds.len() {
+                if 1 < clusters.len() {
                     <h3>{ format!("{} · {}", name(index), release_name(model, index)) }</h3>
                 }
                 <Dashboard lang={model.lang} {window} />
             </div>
         }
     };
-    // It can scroll, so the keyboard must be able to reach it.
+    // The section can scroll, so it needs a tabindex for the keyboard to reach it.
     html! {
         <section class="monitoring" tabindex="0" aria-label={model.lang.text("tab-metrics")}
             data-testid="monitoring">
-            { for worlds.iter().take(model.frame.worlds.len()).enumerate().map(one) }
+            { for clusters.iter().take(model.frame.worlds.len()).enumerate().map(dashboard) }
         </section>
     }
 }
@@ -57,8 +57,8 @@ impl Component for Dashboard {
             <>
                 { alerts(&dashboard.alerts, *lang) }
                 <div class="charts" data-testid="charts">
-                    { for dashboard.of_pd.iter().map(|it| html! {
-                        <div>{ chart(it, edges) }</div>
+                    { for dashboard.of_pd.iter().map(|pd_chart| html! {
+                        <div>{ chart(pd_chart, edges) }</div>
                     }) }
                     <div>
                         { chart(&dashboard.latency, edges) }
@@ -70,8 +70,9 @@ impl Component for Dashboard {
     }
 }
 
+/// The firing alerts, each of which expands to its meaning, followed by notes.
 fn alerts(alerts: &Alerts, lang: Lang) -> Html {
-    let one = |AlertGroup { rule, facts, meaning }: &AlertGroup| {
+    let alert = |AlertGroup { rule, facts, meaning }: &AlertGroup| {
         let level = rule.level().name();
         html! {
             <details key={rule.name()} class="alert" data-level={level}>
@@ -84,18 +85,19 @@ fn alerts(alerts: &Alerts, lang: Lang) -> Html {
     };
     html! {
         <div class="alerts" role="group" aria-label={lang.text("alerts")} data-testid="alerts">
-            <>{ for alerts.firing.iter().map(one) }</>
+            <>{ for alerts.firing.iter().map(alert) }</>
             { for alerts.notes.iter().map(|note| html! { <p>{ note }</p> }) }
         </div>
     }
 }
 
-/// A chart with its legend. One without `edges` is a low strip that shares the time axis above it.
+/// A chart with its legend. `edges` labels both ends of the time axis. Without them, the chart is a
+/// low strip that shares the axis of the chart above it.
 fn chart(chart: &Chart, edges: Option<&[String; 2]>) -> Html {
     let path = |line: &Line| {
         html! { <path class="series" data-style={line.style.to_string()} d={line.path.clone()} /> }
     };
-    let entry = |line: &Line| {
+    let legend_entry = |line: &Line| {
         html! {
             <li>
                 <svg viewBox="0 0 16 4" aria-hidden="true">
@@ -119,7 +121,7 @@ fn chart(chart: &Chart, edges: Option<&[String; 2]>) -> Html {
                 <div class="edges"><span>{ from }</span><span>{ to }</span></div>
             }
             <ul>
-                { for chart.lines.iter().map(entry) }
+                { for chart.lines.iter().map(legend_entry) }
                 { for chart.note.iter().map(|note| html! { <li>{ note }</li> }) }
             </ul>
         </figure>

@@ -11,13 +11,14 @@ use crate::model::{BranchMsg, ConsoleMsg, Model, Msg, Notice, SavingMsg, Sheet};
 /// A button: its test ID, the key of its label, and its message.
 type Action = (&'static str, &'static str, Msg);
 
+/// The banners about runs that could not be saved or read, the model's notice, and shared links.
 pub(crate) fn notices(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
-    let draw = |id: &'static str, role: &'static str, text: String, actions: Vec<Action>| {
+    let banner = |id: &'static str, role: &'static str, text: String, buttons: Vec<Action>| {
         html! {
             <p class="notice" {role} data-testid={id}>
                 { text }
-                { for actions.into_iter().map(|(id, label, msg)| html! {
+                { for buttons.into_iter().map(|(id, label, msg)| html! {
                     <button type="button" data-testid={id} onclick={sends(send, msg)}>
                         { lang.text(label) }
                     </button>
@@ -25,25 +26,28 @@ pub(crate) fn notices(model: &Model, send: &Callback<Msg>) -> Html {
             </p>
         }
     };
+
     let unsaved = model.saving.shows_warning().then(|| {
-        let actions = vec![
+        let buttons = vec![
             ("download-unsaved", "runs-download", Msg::Saving(SavingMsg::Download)),
             ("close-unsaved", "close", Msg::Saving(SavingMsg::CloseWarning)),
         ];
-        draw("unsaved", "alert", lang.text("runs-unsaved").to_owned(), actions)
+        banner("unsaved", "alert", lang.text("runs-unsaved").to_owned(), buttons)
     });
     let unreadable = model.saving.unreadable.as_ref().map(|reason| {
-        let actions = vec![
+        let buttons = vec![
             ("download-unreadable", "runs-download", Msg::Saving(SavingMsg::Download)),
             ("remove-unreadable", "runs-remove", Msg::Saving(SavingMsg::RemoveUnreadable)),
             ("close-unreadable", "close", Msg::Saving(SavingMsg::CloseUnreadable)),
         ];
-        let (count, reason) = (model.runs.unreadable.len(), reason.get(lang));
-        draw("unreadable", "alert", text!(lang, "runs-unreadable", count, reason), actions)
+        let count = model.runs.unreadable.len();
+        let reason = reason.get(lang);
+        banner("unreadable", "alert", text!(lang, "runs-unreadable", count, reason), buttons)
     });
-    let status = status(model).map(|(text, action)| {
-        draw("notice", "status", text, vec![action, ("close-notice", "close", Msg::CloseNotice)])
+    let status = status(model).map(|(text, button)| {
+        banner("notice", "status", text, vec![button, ("close-notice", "close", Msg::CloseNotice)])
     });
+
     html! {
         <div class="notices">
             { for unsaved }
@@ -54,36 +58,38 @@ pub(crate) fn notices(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The text of the model's notice, and the action that it offers.
+/// The text of the model's notice and the button that it offers, or `None` if there is no banner.
 fn status(model: &Model) -> Option<(String, Action)> {
     let lang = model.lang;
     let plain = |key| lang.text(key).to_owned();
-    let afresh = ("afresh", "start-afresh", Msg::Restart);
-    let history = ("show-history", "history", Msg::Sheet(Some(Sheet::History)));
-    let back = |label, number| ("go-back", label, Msg::Branch(BranchMsg::Switch(number)));
+    let restart = ("afresh", "start-afresh", Msg::Restart);
+    let show_history = ("show-history", "history", Msg::Sheet(Some(Sheet::History)));
+    let back_to_run = |label, number| ("go-back", label, Msg::Branch(BranchMsg::Switch(number)));
     Some(match model.notice? {
-        Notice::Restored => (plain("run-restored"), history),
-        Notice::Skipped => (plain("run-skipped"), history),
-        Notice::DrillKept => (plain("run-drill-kept"), history),
-        Notice::Continued => (plain("run-continued"), afresh),
-        Notice::Limit(limit) => (limit.text(lang), afresh),
-        // It is said beside the clock, so that the page does not move.
+        Notice::Restored => (plain("run-restored"), show_history),
+        Notice::Skipped => (plain("run-skipped"), show_history),
+        Notice::DrillKept => (plain("run-drill-kept"), show_history),
+        Notice::Continued => (plain("run-continued"), restart),
+        Notice::Limit(limit) => (limit.text(lang), restart),
+        // This notice appears beside the clock instead, so that the page does not shift.
         Notice::Quiet => return None,
         Notice::ExerciseNeeds(release) => {
             let resume = ("resume-exercise", "exercise-resume", Msg::SetRelease(0, release));
             (text!(lang, "exercise-needs-release", release), resume)
         }
         Notice::JqMissing => {
-            let again = ("try-again", "try-again", Msg::Console(ConsoleMsg::FilterAgain));
-            (plain("download-failed"), again)
+            let retry = ("try-again", "try-again", Msg::Console(ConsoleMsg::FilterAgain));
+            (plain("download-failed"), retry)
         }
         Notice::LibraryMissing => {
             (plain("download-failed"), ("try-again", "try-again", Msg::Library(LibraryMsg::Fetch)))
         }
-        Notice::Removed(number) => (plain("cluster-removed"), back("cluster-restore", number)),
+        Notice::Removed(number) => {
+            (plain("cluster-removed"), back_to_run("cluster-restore", number))
+        }
         Notice::Suspended(number) => {
             let title = model.runs.saved(number)?.name(lang);
-            (text!(lang, "run-kept", title), back("run-return", number))
+            (text!(lang, "run-kept", title), back_to_run("run-return", number))
         }
     })
 }

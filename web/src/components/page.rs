@@ -23,28 +23,31 @@ use super::world::{regions, release_name, releases, view_choices};
 use super::{classroom, ending, guide, sends, tour};
 use crate::model::{BranchMsg, Mode, Model, Msg, ScreenMsg};
 
+/// Arranges the header, the course's panel, the clusters, the side panel and the overlays. CSS
+/// classes on the root tell the stylesheet which of them are present.
 pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) -> Html {
-    let (lang, is_embedded) = (model.lang, model.mode == Mode::Embed);
-    let shows_cluster = model.shows_run() && !model.is_concealed();
+    let lang = model.lang;
+    let is_embedded = model.mode == Mode::Embed;
+    let shows_cluster = model.activity().shows_run() && !model.activity().hides_cluster();
     let class = classes!(
         "app",
         is_embedded.then_some("embedded"),
         has_panel(model).then_some("with-panel"),
-        model.screen.story_frame.as_ref().map(|_| "over-story"),
-        model.is_in_course().then_some("in-course"),
+        model.screen.story_frame.is_some().then_some("over-story"),
+        model.activity().is_course().then_some("in-course"),
         (shows_cluster && model.runs.on_screen().replayed().is_some()).then_some("in-replay"),
         (!shows_cluster).then_some("without-cluster"),
     );
     html! {
         <>
         <div {class} data-testid="live">
-            // A lesson may be in the fragment, which this link would replace.
-            if !is_embedded && !model.is_in_course() {
+            // No skip link in the course: the URL's fragment may hold a lesson, and would be lost.
+            if !is_embedded && !model.activity().is_course() {
                 <a class="skip" href="#screen">{ lang.text("skip-to-clusters") }</a>
             }
             if !is_embedded { { header(model, send) } }
             { classroom::content(model, send) }
-            if model.is_concealed() { { classroom::terminal(model, send) } }
+            if model.activity().hides_cluster() { { classroom::terminal(model, send) } }
             { screen(if shows_cluster { rows(model, feed, send) } else { Screen::default() }) }
             if has_panel(model) { { instruments(model, send) } }
             { above(model, send) }
@@ -67,7 +70,7 @@ pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) ->
     }
 }
 
-/// Equal runs have equal fingerprints, which tests compare with those of the command line.
+/// Each cluster's fingerprint (a hash of its run), which tests compare with the command line's.
 fn fingerprints(model: &Model) -> Html {
     let codes = model.frame.worlds.iter().enumerate().map(|(index, view)| {
         let id = format!("fingerprint-{index}");
@@ -76,13 +79,13 @@ fn fingerprints(model: &Model) -> Html {
     codes.collect()
 }
 
-/// The offered actions. In an incident, its next step takes the place of the suggestion.
+/// The offered actions. In an incident, a button for its next step replaces the suggested action.
 fn actions(model: &Model, send: &Callback<Msg>) -> Html {
-    let has_button = matches!(model.mode, Mode::Playground | Mode::Lab);
+    let is_playground_or_lab = matches!(model.mode, Mode::Playground | Mode::Lab);
     let is_exercise = model.frame.worlds.len() == 1 && model.shows_exercise();
     html! {
         <>
-            if model.has_steps() && has_button && !is_exercise {
+            if model.has_steps() && is_playground_or_lab && !is_exercise {
                 { next_button(model, send) }
             }
             { guide::actions(model, send) }
@@ -90,9 +93,14 @@ fn actions(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
+/// The content of each row of the screen's layout. In the course there is no narrator's headline.
 fn rows(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) -> Screen {
     Screen {
-        headline: if model.is_in_course() { Html::default() } else { guide::headline(model) },
+        headline: if model.activity().is_course() {
+            Html::default()
+        } else {
+            guide::headline(model)
+        },
         sentence: guide::sentence(model),
         view: view_choices(model, send),
         notices: notices(model, send),
@@ -105,10 +113,13 @@ fn rows(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) -> Screen {
     }
 }
 
-/// *Why?*, Undo, Share, and the way into the lab, out of it, or back to a story.
+/// The row of links: *Why?*, Undo, Share, and one that opens or closes the lab or returns to a
+/// story.
 fn links(model: &Model, send: &Callback<Msg>) -> Html {
-    let (lang, has_site) = (model.lang, model.screen.root.is_some());
-    let way = match model.mode {
+    let lang = model.lang;
+    let has_site = model.screen.root.is_some();
+    // The last link's text key, its message, and its `aria-expanded`.
+    let navigation = match model.mode {
         _ if model.screen.story_frame.is_some() => {
             Some(("figure-live-return", ScreenMsg::Leave, None))
         }
@@ -128,9 +139,9 @@ fn links(model: &Model, send: &Callback<Msg>) -> Html {
                 { lang.text("pace-undo") }
             </button>
             if matches!(model.mode, Mode::Playground | Mode::Lab) { { share_button(model, send) } }
-            if let Some((key, msg, is_open)) = way {
+            if let Some((key, msg, expanded)) = navigation {
                 <button type="button" class="screen-link" data-testid="toggle-lab"
-                    aria-expanded={is_open} onclick={sends(send, msg.into())}>
+                    aria-expanded={expanded} onclick={sends(send, msg.into())}>
                     { lang.text(key) }
                 </button>
             }
@@ -138,14 +149,15 @@ fn links(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The verdicts for screen readers. Findings contain counts that change too often to be read out
-/// while time passes.
+/// Each cluster's health, for screen readers. The finding is added only while the clock is paused,
+/// because its counts change too often to be read out.
 fn announcement(model: &Model) -> String {
     if model.runs.shown.is_replaying() {
         return String::new();
     }
     let sentence = |index: usize| {
-        let (lang, verdict) = (model.lang, model.guide.verdict(index));
+        let lang = model.lang;
+        let verdict = model.guide.verdict(index);
         let is_paused = !model.playback.clock.is_playing();
         let finding =
             if is_paused { format!("{}. ", verdict.finding(lang)) } else { String::new() };

@@ -1,5 +1,5 @@
-//! The palette: a field, and under it what was found, or what the line that is asked for can go on
-//! with.
+//! The command palette: a search field above a list of matching entries. An entry that needs an
+//! argument opens a *form*: the field then holds its command line, and the list has completions.
 
 use view::Lang;
 use view::control::actions::Care;
@@ -17,15 +17,15 @@ use crate::model::palette::{Found, Palette, PaletteMsg};
 pub(crate) struct Props {
     pub(crate) lang: Lang,
     pub(crate) palette: Palette,
-    /// For which worlds its lines are.
+    /// The names of the clusters that the commands are sent to.
     pub(crate) target: String,
     pub(crate) send: Callback<Msg>,
 }
 
-/// The open palette. It takes the focus, and gives it back.
+/// The open palette. It takes the focus, and restores it when it closes.
 pub(crate) struct PaletteBox {
     before: Focus,
-    /// The form whose parameter has been selected.
+    /// The label of the form whose argument has already been selected in the field.
     asked: Option<String>,
 }
 
@@ -41,7 +41,7 @@ impl Component for PaletteBox {
         let Props { lang, palette, target, send } = ctx.props();
         let oninput = send
             .reform(|event: yew::InputEvent| PaletteMsg::Input(effects::value_of(&event)).into());
-        let (label, keys) = match &palette.form {
+        let (label, key_hint) = match &palette.form {
             Some(form) => (form.label.as_str(), lang.text("palette-form-keys")),
             None => (lang.text("palette"), lang.text("palette-keys")),
         };
@@ -61,8 +61,8 @@ impl Component for PaletteBox {
                     { wrong(palette) }
                     <div class="palette-list" id="palette-list" role="listbox"
                         aria-label={label.to_owned()}>
-                        { for palette.found.iter().enumerate().map(|(at, found)| {
-                            entry(at, found, palette.active == Some(at), *lang, send)
+                        { for palette.found.iter().enumerate().map(|(index, found)| {
+                            entry(index, found, palette.active == Some(index), *lang, send)
                         }) }
                     </div>
                     if palette.found.is_empty() && palette.form.is_none() {
@@ -71,17 +71,19 @@ impl Component for PaletteBox {
                     if let Some(form) = &palette.form {
                         { help_line(&form.completion, *lang) }
                     }
-                    <p class="palette-keys" aria-hidden="true">{ keys }</p>
+                    <p class="palette-keys" aria-hidden="true">{ key_hint }</p>
                 </div>
             </>
         }
     }
 
+    /// Focuses the field. When a form opens, selects its argument so that typing replaces it.
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
         let palette = &ctx.props().palette;
         if first {
             effects::focus("palette-input");
         }
+
         let label = palette.form.as_ref().map(|form| form.label.clone());
         if let Some(form) = &palette.form
             && self.asked != label
@@ -90,6 +92,7 @@ impl Component for PaletteBox {
             effects::select_part("palette-input", form.part.clone());
         }
         self.asked = label;
+
         if let Some(active) = palette.active {
             effects::reveal(&entry_id(active));
         }
@@ -100,50 +103,51 @@ impl Component for PaletteBox {
     }
 }
 
-fn entry_id(at: usize) -> String {
-    format!("palette-{at}")
+fn entry_id(index: usize) -> String {
+    format!("palette-{index}")
 }
 
-fn entry(at: usize, found: &Found, is_active: bool, lang: Lang, send: &Callback<Msg>) -> Html {
+/// An entry of the list, with its command line, or else the reason why it is disabled.
+fn entry(index: usize, entry: &Found, is_active: bool, lang: Lang, send: &Callback<Msg>) -> Html {
     let class = classes!(
         "palette-entry",
         is_active.then_some("active"),
-        found.idle.is_some().then_some("idle"),
-        (found.care == Care::Dangerous).then_some("severe"),
+        entry.idle.is_some().then_some("idle"),
+        (entry.care == Care::Dangerous).then_some("severe"),
     );
     html! {
-        <div {class} id={entry_id(at)} role="option" aria-selected={is_active.to_string()} key={at}
-            aria-disabled={found.idle.is_some().then_some("true")}
-            onclick={sends(send, PaletteMsg::Choose(Some(at)).into())}>
-            if !found.of.is_empty() {
-                <span class="palette-of">{ &found.of }</span>
+        <div {class} id={entry_id(index)} role="option" aria-selected={is_active.to_string()}
+            key={index}
+            aria-disabled={entry.idle.is_some().then_some("true")}
+            onclick={sends(send, PaletteMsg::Choose(Some(index)).into())}>
+            if !entry.of.is_empty() {
+                <span class="palette-of">{ &entry.of }</span>
             }
-            <span class="palette-label">{ &found.label }</span>
-            if found.is_recent {
+            <span class="palette-label">{ &entry.label }</span>
+            if entry.is_recent {
                 <span class="tag">{ lang.text("palette-recent") }</span>
             }
-            if let Some(why) = &found.idle {
-                <em>{ why }</em>
+            if let Some(reason) = &entry.idle {
+                <em>{ reason }</em>
             } else {
-                <code>{ &found.line }</code>
+                <code>{ &entry.line }</code>
             }
         </div>
     }
 }
 
-/// What is wrong with the line, under the word that is.
+/// The error in the form's command line, with an arrow that points at the offending word.
 fn wrong(palette: &Palette) -> Html {
-    match palette.form.as_ref().and_then(|form| form.wrong.as_ref()) {
-        None => Html::default(),
-        Some((at, text)) => {
-            let indent = " ".repeat(at.saturating_sub(1).min(80));
-            html! {
-                <pre class="palette-wrong" role="alert">{ format!("{indent}↑\n{text}") }</pre>
-            }
-        }
-    }
+    const MAX_INDENT: usize = 80;
+    let Some((column, text)) = palette.form.as_ref().and_then(|form| form.wrong.as_ref()) else {
+        return Html::default();
+    };
+    // The column counts from 1.
+    let indent = " ".repeat(column.saturating_sub(1).min(MAX_INDENT));
+    html! { <pre class="palette-wrong" role="alert">{ format!("{indent}↑\n{text}") }</pre> }
 }
 
+/// The message for a key press in the palette, or `None` to leave the key to the text field.
 fn key(event: KeyboardEvent) -> Option<Msg> {
     let msg = match event.key().as_str() {
         "ArrowDown" => PaletteMsg::Go(Go::Next),

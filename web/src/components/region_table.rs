@@ -1,4 +1,4 @@
-//! The Regions and the address caches as tables of words.
+//! The table view: the Regions' replicas and the stores' address caches, as text.
 
 use std::rc::Rc;
 
@@ -18,7 +18,7 @@ pub(crate) struct Props {
     pub(crate) selected: Option<RegionId>,
 }
 
-/// More rows than this are left out: nobody reads them, and each is an element a store.
+/// Further rows are left out: nobody would read them, and each costs one element per store.
 const MOST_ROWS: usize = 200;
 
 /// One row for each Region, and one column for each store.
@@ -33,9 +33,11 @@ impl Component for RegionTable {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let p = ctx.props();
-        let (lang, most) = (p.lang, MOST_ROWS);
-        let lanes = lanes(&p.matrix);
+        let props = ctx.props();
+        let lang = props.lang;
+        let columns = lanes(&props.matrix);
+        let stores = columns.iter().map(|index| &props.matrix.lanes[*index]);
+        let hidden_count = props.rows.len().saturating_sub(MOST_ROWS);
         html! {
             <>
             <table class="twin">
@@ -44,48 +46,53 @@ impl Component for RegionTable {
                         <tr>
                             <th scope="col">{ lang.text("region") }</th>
                             <th scope="col">{ lang.text("table") }</th>
-                            { for lanes.iter().map(|at| &p.matrix.lanes[*at]).map(|lane| html! {
-                                <th scope="col" key={lane.store.0}>
-                                    { lane.store.0 }{ " " }
-                                    <small>{ phrases::lane(lane, lang) }</small>
+                            { for stores.map(|store| html! {
+                                <th scope="col" key={store.store.0}>
+                                    { store.store.0 }{ " " }
+                                    <small>{ phrases::lane(store, lang) }</small>
                                 </th>
                             }) }
                         </tr>
                     </thead>
                     <tbody>
-                        { for p.rows.iter().take(most).map(|row| html! {
+                        { for props.rows.iter().take(MOST_ROWS).map(|row| html! {
                             <TableRow key={row.region.0} {lang} row={row.clone()}
-                                lanes={lanes.clone()} held={p.selected == Some(row.region)} />
+                                columns={columns.clone()}
+                                is_selected={props.selected == Some(row.region)} />
                         }) }
                     </tbody>
-                    if most < p.rows.len() {
-                        <tfoot><tr><td colspan={(lanes.len() + 2).to_string()}>
-                            { text!(lang, "filter-more", count = p.rows.len() - most) }
+                    if hidden_count > 0 {
+                        <tfoot><tr><td colspan={(columns.len() + 2).to_string()}>
+                            { text!(lang, "filter-more", count = hidden_count) }
                         </td></tr></tfoot>
                     }
             </table>
-            { caches(p) }
+            { caches(props) }
             </>
         }
     }
 }
 
-/// The stores that have a column: all but the lost ones on which no Region has a member.
+/// The indices of the stores that get a column: all but the stopped ones without any peer.
 fn lanes(matrix: &Matrix) -> Rc<[usize]> {
-    let has_members = |at: usize| matrix.rows.iter().any(|row| row.cells[at].member.is_some());
-    let lanes = matrix.lanes.iter().enumerate();
-    lanes.filter(|(at, lane)| !lane.is_stopped() || has_members(*at)).map(|(at, _)| at).collect()
+    let has_peers = |index: usize| matrix.rows.iter().any(|row| row.cells[index].member.is_some());
+    let stores = matrix.lanes.iter().enumerate();
+    stores
+        .filter(|(index, store)| !store.is_stopped() || has_peers(*index))
+        .map(|(index, _)| index)
+        .collect()
 }
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct RowProps {
     pub(crate) lang: Lang,
     pub(crate) row: Rc<RegionRow>,
-    /// The stores that have a column.
-    pub(crate) lanes: Rc<[usize]>,
-    pub(crate) held: bool,
+    /// The indices of the stores that have a column.
+    pub(crate) columns: Rc<[usize]>,
+    pub(crate) is_selected: bool,
 }
 
+/// One Region's row. As a component, it is rendered only when the Region changes.
 pub(crate) struct TableRow;
 
 impl Component for TableRow {
@@ -97,15 +104,16 @@ impl Component for TableRow {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let RowProps { lang, row, lanes, held } = ctx.props();
+        let RowProps { lang, row, columns, is_selected } = ctx.props();
         html! {
-            <tr class={classes!(held.then_some("held"))}>
+            <tr class={classes!(is_selected.then_some("held"))}>
                 <th scope="row">{ row.region.0 }</th>
                 <td>{ row.table.as_deref().unwrap_or("–") }</td>
-                { for lanes.iter().map(|lane| (*lane, &row.cells[*lane])).map(|(lane, cell)| {
-                    let dead = cell.condition.is_dead() && cell.member.is_some();
+                { for columns.iter().copied().map(|store_index| {
+                    let cell = &row.cells[store_index];
+                    let is_dead_peer = cell.condition.is_dead() && cell.member.is_some();
                     html! {
-                        <td key={lane} class={classes!(dead.then_some("bad"))}>
+                        <td key={store_index} class={classes!(is_dead_peer.then_some("bad"))}>
                             { phrases::cell(cell, *lang) }
                         </td>
                     }
@@ -115,26 +123,28 @@ impl Component for TableRow {
     }
 }
 
-/// What each store has of the addresses of others; fewer rows, since their cells change more often.
-fn caches(p: &Props) -> Html {
-    let cell = |panel: &ResolverPanel, lane: &Lane| {
-        let line = panel.lines.iter().find(|line| line.target == lane.store);
-        html! { <td>{ line.map_or_else(|| "–".to_owned(), |line| cached(line, p.lang)) }</td> }
+/// Each store's (row) cached address of each other store (column). It shows fewer rows than the
+/// table of Regions, because its cells change more often.
+fn caches(props: &Props) -> Html {
+    let cell = |resolver: &ResolverPanel, store: &Lane| {
+        let target = resolver.lines.iter().find(|line| line.target == store.store);
+        let text = target.map_or_else(|| "–".to_owned(), |target| cached(target, props.lang));
+        html! { <td>{ text }</td> }
     };
     html! {
         <table class="twin" data-testid="caches">
-            <caption>{ p.lang.text("resolver-caches") }</caption>
+            <caption>{ props.lang.text("resolver-caches") }</caption>
             <tbody>
                 <tr>
                     <td></td>
-                    { for p.matrix.lanes.iter().map(|lane| {
-                        html! { <th scope="col">{ lane.store.0 }</th> }
+                    { for props.matrix.lanes.iter().map(|store| {
+                        html! { <th scope="col">{ store.store.0 }</th> }
                     }) }
                 </tr>
-                { for p.resolvers.iter().take(MOST_ROWS / 4).map(|panel| html! {
+                { for props.resolvers.iter().take(MOST_ROWS / 4).map(|resolver| html! {
                     <tr>
-                        <th scope="row">{ panel.store.0 }</th>
-                        { for p.matrix.lanes.iter().map(|lane| cell(panel, lane)) }
+                        <th scope="row">{ resolver.store.0 }</th>
+                        { for props.matrix.lanes.iter().map(|store| cell(resolver, store)) }
                     </tr>
                 }) }
             </tbody>
@@ -142,9 +152,10 @@ fn caches(p: &Props) -> Html {
     }
 }
 
-/// What a store has of another's address. It has no ages: they would change all the time.
-fn cached(line: &ResolverLine, lang: Lang) -> String {
-    match line.link {
+/// A store's cached address of another store, or what keeps it from connecting. The entry's age is
+/// left out, because it would change all the time.
+fn cached(target: &ResolverLine, lang: Lang) -> String {
+    match target.link {
         Link::Blacklisted => lang.text("resolver-blacklisted").to_owned(),
         Link::BackingOff { failures, error, .. } => {
             format!("{} ×{failures}", phrases::resolve_error(error, lang))
@@ -152,7 +163,7 @@ fn cached(line: &ResolverLine, lang: Lang) -> String {
         Link::Resolving => lang.text("resolver-asking-pd").to_owned(),
         Link::Connecting => lang.text("connecting").to_owned(),
         Link::Idle | Link::Established => {
-            line.entry.as_ref().map_or_else(|| "–".to_owned(), |(address, _)| address.clone())
+            target.entry.as_ref().map_or_else(|| "–".to_owned(), |(address, _)| address.clone())
         }
     }
 }

@@ -1,5 +1,4 @@
-//! The settings: colours, its contrast, whether things move, whether keys of one
-//! character do anything.
+//! The settings popover: theme, contrast, motion, and single-character keyboard shortcuts.
 
 use view::Lang;
 use yew::{Callback, Html, Properties, classes, component, html};
@@ -8,7 +7,7 @@ use super::sends;
 use super::term;
 use crate::model::{Msg, Preference, Settings, Theme};
 
-/// The sheet's id, by which its button opens it.
+/// The popover's element ID, which buttons name in `popovertarget`.
 pub(crate) const SHEET: &str = "settings";
 
 #[derive(PartialEq, Properties)]
@@ -18,7 +17,7 @@ pub(crate) struct Props {
     pub(crate) send: Callback<Msg>,
 }
 
-/// The sheet of settings. The browser opens and closes it, by the button that names it.
+/// The settings popover. The browser opens and closes it, so the model has no state for that.
 #[component]
 pub(crate) fn SettingsSheet(Props { lang, settings, send }: &Props) -> Html {
     let themes = Theme::ALL.map(|theme| Choice {
@@ -27,28 +26,29 @@ pub(crate) fn SettingsSheet(Props { lang, settings, send }: &Props) -> Html {
         preference: Preference::Theme(theme),
         chosen: theme == settings.theme,
     });
-    let two =
-        |set: bool, ids: [&'static str; 2], word: &'static str, wish: fn(bool) -> Preference| {
-            [
-                Choice {
-                    id: ids[0],
-                    word: lang.text("as-system"),
-                    preference: wish(false),
-                    chosen: !set,
-                },
-                Choice { id: ids[1], word: lang.text(word), preference: wish(true), chosen: set },
-            ]
+
+    // A setting that either follows the system or is forced on.
+    let system_or_forced = |is_forced: bool, id, key, preference: fn(bool) -> Preference| {
+        let system = Choice {
+            id: "auto",
+            word: lang.text("as-system"),
+            preference: preference(false),
+            chosen: !is_forced,
         };
-    let keys = [("on", "on", true), ("off", "off", false)];
-    let keys = keys.map(|(id, word, on)| Choice {
-        id,
-        word: lang.text(word),
-        preference: Preference::Shortcuts(on),
-        chosen: settings.shortcuts == on,
-    });
+        let forced =
+            Choice { id, word: lang.text(key), preference: preference(true), chosen: is_forced };
+        [system, forced]
+    };
     let contrast =
-        two(settings.more_contrast, ["auto", "more"], "contrast-more", Preference::Contrast);
-    let motion = two(settings.less_motion, ["auto", "less"], "motion-less", Preference::Motion);
+        system_or_forced(settings.more_contrast, "more", "contrast-more", Preference::Contrast);
+    let motion = system_or_forced(settings.less_motion, "less", "motion-less", Preference::Motion);
+
+    let shortcuts = [("on", true), ("off", false)].map(|(key, is_enabled)| Choice {
+        id: key,
+        word: lang.text(key),
+        preference: Preference::Shortcuts(is_enabled),
+        chosen: settings.shortcuts == is_enabled,
+    });
     html! {
         <section id={SHEET} class="sheet" popover="auto" role="dialog"
             aria-label={lang.text("settings")} data-testid="settings">
@@ -56,7 +56,7 @@ pub(crate) fn SettingsSheet(Props { lang, settings, send }: &Props) -> Html {
             { row("theme", lang.text("theme"), &themes, send) }
             { row("contrast", lang.text("contrast"), &contrast, send) }
             { row("motion", lang.text("motion"), &motion, send) }
-            { row("shortcuts", lang.text("shortcuts-one-character"), &keys, send) }
+            { row("shortcuts", lang.text("shortcuts-one-character"), &shortcuts, send) }
             <button type="button" popovertarget={term::SHEET} data-testid="open-glossary">
                 { lang.text("glossary") }
             </button>
@@ -65,6 +65,7 @@ pub(crate) fn SettingsSheet(Props { lang, settings, send }: &Props) -> Html {
     }
 }
 
+/// One value of a setting, shown as a button.
 struct Choice {
     id: &'static str,
     word: &'static str,
@@ -72,6 +73,7 @@ struct Choice {
     chosen: bool,
 }
 
+/// A setting's label, and a toggle button for each value. `name` begins the buttons' test IDs.
 fn row(name: &'static str, label: &'static str, choices: &[Choice], send: &Callback<Msg>) -> Html {
     html! {
         <div class="setting">

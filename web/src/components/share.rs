@@ -1,4 +1,5 @@
-//! The dialog for sharing: a link, a file, exports, and what is opened instead.
+//! The Share dialog: it offers the run as a link, an embed, a lesson, a file or an export, and
+//! opens a run from a file or from pasted text.
 
 use text::{Lang, text};
 use view::export::share::link_length;
@@ -31,7 +32,8 @@ pub(crate) fn share_dialog(model: &Model, send: &Callback<Msg>) -> Html {
 }
 
 fn content(model: &Model, send: &Callback<Msg>) -> Html {
-    let (lang, share) = (model.lang, &model.share);
+    let lang = model.lang;
+    let share = &model.share;
     html! {
         <>
             <div class="sheet-head">
@@ -51,6 +53,7 @@ fn content(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
+/// The run's link with buttons that copy it, or the reason why the run has no link.
 fn link(model: &Model, share: &Share, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     if let Some(reason) = &share.no_link {
@@ -61,7 +64,7 @@ fn link(model: &Model, share: &Share, send: &Callback<Msg>) -> Html {
             </section>
         };
     }
-    let shown = share.copied.map(|copied| match copied {
+    let copy_status = share.copied.map(|copied| match copied {
         true => lang.text("share-copied"),
         false => lang.text("share-not-copied"),
     });
@@ -85,7 +88,7 @@ fn link(model: &Model, share: &Share, send: &Callback<Msg>) -> Html {
                 <p class="share-hint">{ lang.text("share-no-address") }</p>
             }
             <p class="share-copied" role="status" data-testid="share-copied">
-                { shown.unwrap_or_default() }
+                { copy_status.unwrap_or_default() }
             </p>
         </section>
     }
@@ -94,7 +97,8 @@ fn link(model: &Model, share: &Share, send: &Callback<Msg>) -> Html {
 /// The button for the site's embed dialog, which reads the run from its attributes.
 fn embed(model: &Model) -> Html {
     let Some((_, run)) = model.share.link.split_once('#') else { return Html::default() };
-    let (lang, scenario) = (model.lang, model.run().scenario());
+    let lang = model.lang;
+    let scenario = model.run().scenario();
     let [wide, narrow] = model.share.posters.clone();
     html! {
         <section class="share-embed">
@@ -112,7 +116,7 @@ fn embed(model: &Model) -> Html {
     }
 }
 
-/// The way to the editor of lessons, which a single file does not have.
+/// The button that opens the run in the lesson editor. A page saved as a single file has no editor.
 fn lesson(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     html! {
@@ -144,38 +148,40 @@ fn files(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
+/// A switch that chooses the cluster to export, and a button for each export format.
 fn exports(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
-    let worlds = model.frame.worlds.len();
+    let cluster_count = model.frame.worlds.len();
     html! {
         <section>
             <h3>{ lang.text("share-exports") }</h3>
             <div class="share-row">
                 <div class="segments" role="group" aria-label={lang.text("share-world")}>
-                    { for (0..worlds).map(|world| {
-                        let chosen = world == model.share.world.min(worlds - 1);
+                    { for (0..cluster_count).map(|cluster| {
+                        let is_chosen = cluster == model.share.world.min(cluster_count - 1);
                         html! {
-                            <button type="button" aria-pressed={chosen.to_string()}
-                                class={classes!(chosen.then_some("on"))}
-                                data-testid={format!("export-world-{world}")}
-                                onclick={sends(send, Msg::Share(ShareMsg::World(world)))}>
-                                if model.mode == Mode::Lab { { name(world) }{ " " } }
-                                { release_name(model, world) }
+                            <button type="button" aria-pressed={is_chosen.to_string()}
+                                class={classes!(is_chosen.then_some("on"))}
+                                data-testid={format!("export-world-{cluster}")}
+                                onclick={sends(send, Msg::Share(ShareMsg::World(cluster)))}>
+                                if model.mode == Mode::Lab { { name(cluster) }{ " " } }
+                                { release_name(model, cluster) }
                             </button>
                         }
                     }) }
                 </div>
-                { for Export::ALL.map(|what| {
-                    let (word, id) = export_words(what);
-                    button(word, id, ShareMsg::Export(what), model, send)
+                { for Export::ALL.map(|format| {
+                    let (label_key, id) = export_words(format);
+                    button(label_key, id, ShareMsg::Export(format), model, send)
                 }) }
             </div>
         </section>
     }
 }
 
-fn export_words(what: Export) -> (&'static str, &'static str) {
-    match what {
+/// The text key of a format's button, and its test ID.
+fn export_words(format: Export) -> (&'static str, &'static str) {
+    match format {
         Export::Svg => ("share-save-svg", "save-svg"),
         Export::Png => ("share-save-png", "save-png"),
         Export::Mermaid => ("share-save-mermaid", "save-mermaid"),
@@ -184,11 +190,12 @@ fn export_words(what: Export) -> (&'static str, &'static str) {
     }
 }
 
+/// Opens a run from a chosen file or from pasted text, and says why if it is refused.
 fn open(model: &Model, share: &Share, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
-    let chosen = send.clone();
+    let send_file = send.clone();
     let onchange = Callback::from(move |event: Event| {
-        let send = chosen.clone();
+        let send = send_file.clone();
         files::read_files(&event, move |name, text| {
             send.emit(Msg::Share(ShareMsg::Chosen(name, text)));
         });
@@ -212,8 +219,8 @@ fn open(model: &Model, share: &Share, send: &Callback<Msg>) -> Html {
                 { button("share-open-pasted", "open-pasted", ShareMsg::OpenPasted, model, send) }
             </div>
             <p class="share-refused" role="alert" data-testid="share-refused">
-                if let Some(why) = &share.refused {
-                    { text!(lang, "share-not-opened", reason = why.get(lang)) }
+                if let Some(reason) = &share.refused {
+                    { text!(lang, "share-not-opened", reason = reason.get(lang)) }
                 }
             </p>
         </section>
@@ -221,25 +228,27 @@ fn open(model: &Model, share: &Share, send: &Callback<Msg>) -> Html {
 }
 
 fn button(
-    word: &'static str,
-    id: &'static str,
+    label_key: &'static str,
+    test_id: &'static str,
     msg: ShareMsg,
     model: &Model,
     send: &Callback<Msg>,
 ) -> Html {
     let onclick = sends(send, Msg::Share(msg.clone()));
     html! {
-        <button type="button" data-testid={id} {onclick}>{ model.lang.text(word) }</button>
+        <button type="button" data-testid={test_id} {onclick}>
+            { model.lang.text(label_key) }
+        </button>
     }
 }
 
-/// Why the page's address was not opened, or the notices about the run that was opened.
+/// A banner that says why the page's URL could not be opened, or has notes on the opened run.
 pub(crate) fn share_notice(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
-    let why = model.share.notice.iter();
-    let why = why.map(|why| text!(lang, "share-not-opened", reason = why.get(lang)));
+    let reason = model.share.notice.iter();
+    let error = reason.map(|reason| text!(lang, "share-not-opened", reason = reason.get(lang)));
     let notes = model.share.notes.iter().map(|note| note.get(lang).to_owned());
-    let notices: Vec<String> = why.chain(notes).collect();
+    let notices: Vec<String> = error.chain(notes).collect();
     if notices.is_empty() {
         return Html::default();
     }

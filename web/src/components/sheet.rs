@@ -1,4 +1,5 @@
-//! What can lie over the page: the keys; branches and bookmarks; the forms.
+//! The *sheet*, a modal dialog that shows the keyboard shortcuts, the history (branches, bookmarks
+//! and other saved runs), or the forms that build a cluster.
 
 use view::Lang;
 use view::guide::Verdict;
@@ -15,6 +16,7 @@ use crate::model::history::{Bookmark, BranchRow};
 use crate::model::runs::SavedRun;
 use crate::model::{BookmarkMsg, BranchMsg, Mode, Model, Msg, Preference, SavingMsg, Seek, Sheet};
 
+/// The open sheet, if there is one.
 pub(crate) fn sheet(model: &Model, send: &Callback<Msg>) -> Html {
     let Some(sheet) = model.sheet else {
         return Html::default();
@@ -38,7 +40,7 @@ pub(crate) fn sheet(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The keys in the order of the sheet, and what each does.
+/// The keys of each shortcut, and the text key of its description, in the order shown.
 const KEYS: [(&[&str], &str); 18] = [
     (&["Space"], "key-play"),
     (&["←", "→"], "key-event"),
@@ -60,22 +62,24 @@ const KEYS: [(&[&str], &str); 18] = [
     (&["Tab"], "key-tab"),
 ];
 
+/// The list of shortcuts, the switch for the single-character ones, and the glossary.
 fn keys(model: &Model, send: &Callback<Msg>) -> Html {
-    let (lang, on) = (model.lang, model.settings.shortcuts);
+    let lang = model.lang;
+    let is_enabled = model.settings.shortcuts;
     html! {
         <>
             <dl class="keys">
-                { for KEYS.iter().map(|(keys, word)| html! {
+                { for KEYS.iter().map(|(keys, description_key)| html! {
                     <div>
                         <dt>{ for keys.iter().map(|key| html! { <kbd>{ *key }</kbd> }) }</dt>
-                        <dd>{ lang.text(word) }</dd>
+                        <dd>{ lang.text(description_key) }</dd>
                     </div>
                 }) }
             </dl>
-            <button type="button" class={classes!("toggle", on.then_some("on"))}
-                aria-pressed={on.to_string()} data-testid="shortcuts"
-                onclick={sends(send, Msg::Prefer(Preference::Shortcuts(!on)))}>
-                <span aria-hidden="true">{ if on { "✓" } else { "✗" } }</span>
+            <button type="button" class={classes!("toggle", is_enabled.then_some("on"))}
+                aria-pressed={is_enabled.to_string()} data-testid="shortcuts"
+                onclick={sends(send, Msg::Prefer(Preference::Shortcuts(!is_enabled)))}>
+                <span aria-hidden="true">{ if is_enabled { "✓" } else { "✗" } }</span>
                 { lang.text("shortcuts-one-character") }
             </button>
             <h3>{ lang.text("glossary") }</h3>
@@ -84,6 +88,7 @@ fn keys(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
+/// The run's branches and bookmarks, the saved runs of other scenarios, and a download of all runs.
 fn history(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let rows = model.branch_rows();
@@ -118,7 +123,7 @@ fn history(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// A run of another scenario. Its length tells it from the others with the same title.
+/// A saved run of another scenario. Its duration distinguishes it from runs with the same title.
 fn other_run(run: &SavedRun, lang: Lang, send: &Callback<Msg>) -> Html {
     html! {
         <li key={run.number} class="branch">
@@ -132,6 +137,7 @@ fn other_run(run: &SavedRun, lang: Lang, send: &Callback<Msg>) -> Html {
     }
 }
 
+/// The buttons that show and remove the saved run with this number.
 fn run_buttons(number: u32, lang: Lang, send: &Callback<Msg>) -> Html {
     html! {
         <>
@@ -147,8 +153,10 @@ fn run_buttons(number: u32, lang: Lang, send: &Callback<Msg>) -> Html {
     }
 }
 
+/// A branch of the run: its name, its time span, its buttons unless it is shown, and its outcome.
 fn branch(row: &BranchRow, model: &Model, send: &Callback<Msg>) -> Html {
-    let (lang, number) = (model.lang, row.number);
+    let lang = model.lang;
+    let number = row.number;
     let end = model.runs.end(number).map_or(row.from, |end| end.at);
     let span = format!("{} – {}", Elapsed(row.from), Elapsed(end));
     html! {
@@ -167,32 +175,24 @@ fn branch(row: &BranchRow, model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// How a branch ends, and for one that is not on the screen, what is other there.
+/// Each cluster's health at the end of a branch. For a branch that is not on the screen, also how
+/// it differs from the one that is.
 fn outcome(row: &BranchRow, model: &Model) -> Html {
     let lang = model.lang;
-    let (Some(end), Some(shown)) =
-        (model.runs.end(row.number), model.runs.on_screen().timeline().newest())
-    else {
-        return Html::default();
+    let Some(end) = model.runs.end(row.number) else { return Html::default() };
+    let Some(shown) = model.runs.on_screen().timeline().newest() else { return Html::default() };
+
+    let line = |(cluster, text): (usize, String)| {
+        html! { <p><span class="letter">{ name(cluster) }</span>{ " " }{ text }</p> }
     };
-    let line = |(world, text): (usize, String)| {
-        html! { <p><span class="letter">{ name(world) }</span>{ " " }{ text }</p> }
-    };
-    let ends = end
-        .worlds
-        .iter()
-        .map(|view| {
-            let verdict = Verdict::of(view);
-            format!(
-                "{} · {}",
-                view::guide::health_text(verdict.health, lang),
-                verdict.finding(lang)
-            )
-        })
-        .enumerate();
+    let verdicts = end.worlds.iter().map(|view| {
+        let verdict = Verdict::of(view);
+        let health = view::guide::health_text(verdict.health, lang);
+        format!("{health} · {}", verdict.finding(lang))
+    });
     html! {
         <>
-            { for ends.map(line) }
+            { for verdicts.enumerate().map(line) }
             if !row.is_shown {
                 <div class="compared">
                     <p class="mute">{ lang.text("branch-compared") }</p>
@@ -203,6 +203,7 @@ fn outcome(row: &BranchRow, model: &Model) -> Html {
     }
 }
 
+/// A bookmark: its time as a link to that moment, its editable name, and a button that removes it.
 fn one_bookmark(bookmark: &Bookmark, lang: Lang, send: &Callback<Msg>) -> Html {
     let at = bookmark.at;
     let onchange = send.reform(move |event: Event| {

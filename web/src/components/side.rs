@@ -1,4 +1,5 @@
-//! The inspectors, one at a time, and the list that chooses among them.
+//! The lab's inspectors (events, log, Region, metrics and others), of which one is shown at a time,
+//! and the dropdown that chooses it.
 
 use view::Lang;
 use view::inspect::Tab;
@@ -19,11 +20,12 @@ use crate::model::inspect::SideMsg;
 use crate::model::{Model, Msg};
 
 pub(crate) fn side(model: &Model, send: &Callback<Msg>) -> Html {
-    let (lang, open) = (model.lang, model.side.tab);
+    let lang = model.lang;
+    let open = model.side.tab;
     html! {
         <section class="side" id="side" aria-label={lang.text("inspect-inspectors")}
             data-testid="side">
-            <Chooser {open} pinned={model.side.pinned} {lang} send={send.clone()} />
+            <InspectorPicker {open} pinned={model.side.pinned} {lang} send={send.clone()} />
             <div class="tab-sheet" id="sheet" data-tab={open.tag()}>
                 <Deferred after=3 content={unless_scrubbing(model, || sheet(model, open, send))} />
             </div>
@@ -31,22 +33,24 @@ pub(crate) fn side(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The content of a [`Deferred`] panel, which stays as it is until the hand on the time line rests.
+/// Computes the content of a [`Deferred`] panel. While the visitor drags the timeline, returns
+/// `None`, which leaves the panel as it is.
 pub(super) fn unless_scrubbing(model: &Model, content: impl FnOnce() -> Html) -> Option<Html> {
     if model.playback.is_scrubbing() { None } else { Some(content()) }
 }
 
 #[derive(PartialEq, Properties)]
-struct ChooserProps {
+struct InspectorPickerProps {
     open: Tab,
     pinned: bool,
     lang: Lang,
     send: Callback<Msg>,
 }
 
+/// The dropdown that chooses the inspector, and the button that pins the open one.
 #[component]
-fn Chooser(props: &ChooserProps) -> Html {
-    let ChooserProps { open, pinned, lang, ref send } = *props;
+fn InspectorPicker(props: &InspectorPickerProps) -> Html {
+    let InspectorPickerProps { open, pinned, lang, ref send } = *props;
     let onchange = when(send, |event: Event| {
         let tag = effects::value_of(&event);
         // An exercise above the inspector can leave it little room. Scroll once it is rendered.
@@ -75,9 +79,10 @@ fn Chooser(props: &ChooserProps) -> Html {
     }
 }
 
+/// The content of the open inspector. Most consist only of the model's blocks of rows.
 fn sheet(model: &Model, open: Tab, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
-    let before = match open {
+    let above_blocks = match open {
         Tab::Story => {
             return html! {
                 <JustHappened {lang} items={model.side_texts.items.clone()}
@@ -90,18 +95,17 @@ fn sheet(model: &Model, open: Tab, send: &Callback<Msg>) -> Html {
         Tab::Metrics => monitoring(model),
         _ => Html::default(),
     };
-    html! { <>{ before }{ sheets(model, send) }</> }
+    html! { <>{ above_blocks }{ sheets(model, send) }</> }
 }
 
-/// What there is to be done before anything has happened.
+/// The text that says what to do while there are no events yet.
 fn nothing_yet(model: &Model) -> String {
-    let lang = model.lang;
-    match model.has_steps() {
-        true => lang.text("no-event-yet-incident").to_owned(),
-        false => lang.text("no-event-yet").to_owned(),
-    }
+    let key = if model.has_steps() { "no-event-yet-incident" } else { "no-event-yet" };
+    model.lang.text(key).to_owned()
 }
 
+/// The inspector's blocks. While the visitor looks at the past, a note says which moment the blocks
+/// describe, if that is not the shown one.
 fn sheets(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     html! {
@@ -122,15 +126,16 @@ fn who_believes(model: &Model) -> Html {
     html! { <Beliefs lang={model.lang} region={model.focus()} worlds={believed(model)} /> }
 }
 
+/// For each cluster, what each source says about the members of the focused Region.
 fn believed(model: &Model) -> Vec<Vec<Belief>> {
     let Some(region) = model.focus() else {
         return Vec::new();
     };
-    let of = |view: &view::ClusterView| match view.matrix.row(region) {
+    let members = |view: &view::ClusterView| match view.matrix.row(region) {
         Some(row) => beliefs(&view.matrix, row, model.lang),
         None => Vec::new(),
     };
-    model.frame.worlds.iter().map(of).collect()
+    model.frame.worlds.iter().map(members).collect()
 }
 
 pub(super) fn log_panel(model: &Model, send: &Callback<Msg>) -> Html {
@@ -141,18 +146,19 @@ pub(super) fn log_panel(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The button that asks for the causes of what is told in these words.
+/// A *Why?* button that asks for the causes of something. `subject` names it for screen readers.
 pub(crate) fn why_button(
     id: String,
     asked: crate::model::inspect::Asked,
-    shown: &str,
+    subject: &str,
     lang: Lang,
     send: &Callback<Msg>,
 ) -> Html {
     let opener = id.clone();
     html! {
-        <button type="button" class="ask" {id} aria-label={format!("{} {shown}", lang.text("why"))}
-            onclick={sends(send, Msg::Side(SideMsg::RequestKind(asked, opener.clone())))}>
+        <button type="button" class="ask" {id}
+            aria-label={format!("{} {subject}", lang.text("why"))}
+            onclick={sends(send, Msg::Side(SideMsg::RequestKind(asked, opener)))}>
             { lang.text("why") }
         </button>
     }

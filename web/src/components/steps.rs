@@ -1,4 +1,5 @@
-//! The steps of the incident: one at a time, or all.
+//! The buttons that play an incident's steps. Numbered steps are played in order. Optional steps,
+//! such as cures, are offered afterwards for the visitor to try.
 
 use scenario::Step;
 use yew::{Callback, Html, classes, html};
@@ -8,6 +9,7 @@ use super::with_code;
 use crate::model::exercise::turn_start;
 use crate::model::{Model, Msg};
 
+/// The numbered steps with "Play all", the current step's caption, and the optional steps.
 pub(crate) fn steps(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     html! {
@@ -20,7 +22,7 @@ pub(crate) fn steps(model: &Model, send: &Callback<Msg>) -> Html {
                 </div>
             }
             { caption(model) }
-            // In the exercise it is beside the goals.
+            // During the exercise, its own panel lists the optional steps.
             if !model.is_in_exercise() {
                 { to_try(model, send) }
             }
@@ -28,30 +30,32 @@ pub(crate) fn steps(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
+/// The button that plays the next step. Its label also says when the steps begin or are done.
 pub(super) fn next_button(model: &Model, send: &Callback<Msg>) -> Html {
-    let (lang, run) = (model.lang, model.runs.on_screen().run());
-    let is_over = model.next_done().or_else(|| run.next_step()).is_none();
-    let word = lang.text(match is_over {
+    let run = model.runs.on_screen().run();
+    let is_over = model.next_done().is_none() && run.next_step().is_none();
+    let label = model.lang.text(match is_over {
         false if model.is_opening() => "steps-begin",
         true if run.is_idle() => "steps-done",
         true | false => "next-step",
     });
     html! {
-        // Not disabled at the end: the focus would be lost.
+        // Only `aria-disabled` at the end, because a disabled button would lose the focus.
         <button type="button" class="primary next-step" data-testid="next-step"
             aria-disabled={is_over.to_string()} onclick={sends(send, Msg::Step(None))}>
-            { word }
+            { label }
         </button>
     }
 }
 
-/// The buttons of the steps that are offered, or of those that are taken in turn.
-pub(super) fn chips(model: &Model, offered: bool, send: &Callback<Msg>) -> Html {
+/// The buttons of the optional steps if `optional` is true, and otherwise of the numbered steps.
+pub(super) fn chips(model: &Model, optional: bool, send: &Callback<Msg>) -> Html {
     let steps = model.runs.on_screen().run().scenario().steps.iter().enumerate();
-    let steps = steps.filter(|(_, step)| step.optional == offered);
+    let steps = steps.filter(|(_, step)| step.optional == optional);
     steps.map(|(index, step)| chip(model, index, step, send)).collect()
 }
 
+/// The list of optional steps, once the run has reached the visitor's turn.
 fn to_try(model: &Model, send: &Callback<Msg>) -> Html {
     let run = model.runs.on_screen().run();
     if turn_start(run).is_none() || run.scenario().steps.iter().all(|step| !step.optional) {
@@ -65,11 +69,13 @@ fn to_try(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
+/// The title and text of the step that is being explained.
 fn caption(model: &Model) -> Html {
-    let (lang, steps) = (model.lang, &model.runs.on_screen().run().scenario().steps);
+    let lang = model.lang;
+    let steps = &model.runs.on_screen().run().scenario().steps;
     let is_solved = model.attempt().is_some_and(|attempt| attempt.is_solved());
     let (title, text) = match model.explained_step().and_then(|step| steps.get(step)) {
-        // What the step says was true before.
+        // The step's text describes the cluster before it was repaired.
         Some(_) if is_solved => (lang.text("exercise-reached"), ""),
         Some(step) if step.has_title() => (step.title.get(lang), step.text.get(lang)),
         Some(step) => ("", step.text.get(lang)),
@@ -82,34 +88,35 @@ fn caption(model: &Model) -> Html {
     }
 }
 
-/// The button of a step: a number, or a name where it is offered.
+/// A step's button, marked with its number, a tick if it is done, or an arrow if it is optional.
 fn chip(model: &Model, index: usize, step: &Step, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let run = model.runs.on_screen().run();
-    let (is_done, is_current) = (run.is_done(index), model.explained_step() == Some(index));
+    let is_done = run.is_done(index);
+    let is_current = model.explained_step() == Some(index);
     let class = classes!(
         "step",
         is_done.then_some("done"),
         is_current.then_some("current"),
         step.optional.then_some("optional"),
     );
-    let outcome = step.outcome().filter(|_| step.optional);
-    // A step can only be taken in its turn. One that is done shows its moment again.
-    let may = step.optional || is_done || run.next_step() == Some(index);
-    let sign = match (is_done && !is_current, step.optional) {
+    let outcome = if step.optional { step.outcome() } else { None };
+    // A numbered step can be played only in its turn. A finished one goes back to its moment.
+    let is_enabled = step.optional || is_done || run.next_step() == Some(index);
+    let symbol = match (is_done && !is_current, step.optional) {
         (true, _) => "✓".to_owned(),
         (false, true) => "▸".to_owned(),
         (false, false) => (index + 1).to_string(),
     };
     html! {
         <li key={index}>
-            <button type="button" {class} aria-disabled={(!may).to_string()}
+            <button type="button" {class} aria-disabled={(!is_enabled).to_string()}
                 aria-current={is_current.then_some("step")}
                 title={format!("{}\n{}", step.title.get(lang),
                     step.text.get(lang))}
                 data-testid={format!("step-{index}")}
-                onclick={may.then(|| sends(send, Msg::Step(Some(index))))}>
-                <span class="sign" aria-hidden="true">{ sign }</span>
+                onclick={is_enabled.then(|| sends(send, Msg::Step(Some(index))))}>
+                <span class="sign" aria-hidden="true">{ symbol }</span>
                 <span class="name">
                     { step.title.get(lang) }
                     if let Some((_, outcome)) = outcome {

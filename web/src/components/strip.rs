@@ -1,34 +1,36 @@
-//! The section with the visitor's run in every release.
+//! The release comparison: how the visitor's run ends in every release. A worker computes it.
 
 use figure::release_chart::{ReleaseChart, ReleaseClick};
-use sim::{Knobs, Release};
+use scenario::ClusterConfig;
+use sim::Release;
 use yew::{Callback, Html, html};
 
 use super::with_code;
 use crate::model::strip::{STRIP, StripMsg, Work};
 use crate::model::{Model, Msg};
 
-/// The question and its answers, or how far the worker is with them.
+/// The comparison's section: the outcome in each release, or the worker's progress.
 pub(crate) fn strip(model: &Model, send: &Callback<Msg>) -> Html {
-    let (lang, session) = (model.lang, model.runs.on_screen());
-    let (status, content) = match &model.strip.work {
+    let lang = model.lang;
+    let session = model.runs.on_screen();
+    let (status_key, content) = match &model.strip.work {
         Work::Waiting => ("releases-outdated", Html::default()),
-        Work::Playing(played) => {
-            let (done, of) = played.map_or((0, 1), |(played, _)| (played.done, played.of));
-            let told = played.map(|(played, waited_ms)| played.text(waited_ms, lang));
-            let progress = html! {
+        Work::Playing(report) => {
+            let (done, total) = report.map_or((0, 1), |(progress, _)| (progress.done, progress.of));
+            let label = report.map(|(progress, waited_ms)| progress.text(waited_ms, lang));
+            let progress_bar = html! {
                 <p data-testid="releases-progress">
-                    <progress value={done.to_string()} max={of.to_string()}
+                    <progress value={done.to_string()} max={total.to_string()}
                         aria-labelledby="strip-title" />
-                    { told.unwrap_or_default() }
+                    { label.unwrap_or_default() }
                 </p>
             };
-            ("releases-working", progress)
+            ("releases-working", progress_bar)
         }
         Work::Done(comparison) => {
-            // Behaviors that were switched by hand count as the release that is most like them.
-            let release = |(named, knobs): &(Option<Release>, Knobs)| {
-                named.unwrap_or_else(|| Release::like(knobs))
+            // A cluster with custom behaviors counts as the release that is most like it.
+            let release = |config: &ClusterConfig| {
+                config.release.unwrap_or_else(|| Release::like(&config.behaviors))
             };
             let shown = Vec::from_iter(session.knobs().iter().map(release));
             let choose = send.reform(|release| StripMsg::Choose(release).into());
@@ -42,13 +44,14 @@ pub(crate) fn strip(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <section class="every-release" id={STRIP} tabindex="-1" aria-labelledby="strip-title">
             <h2 id="strip-title">{ lang.text("releases-of-run") }</h2>
-            <p role="status">{ with_code(lang.text(status)) }</p>
+            <p role="status">{ with_code(lang.text(status_key)) }</p>
             { content }
         </section>
     }
 }
 
-/// The way to the site's root. An author's site has neither the playground's story nor any other.
+/// The path to the site's root, for links to the library's stories. `None` on an author's own site,
+/// which has no stories, not even the playground's.
 pub(super) fn library_root(model: &Model) -> Option<&str> {
-    model.screen.story.as_ref().and(model.screen.root.as_deref())
+    if model.screen.story.is_some() { model.screen.root.as_deref() } else { None }
 }

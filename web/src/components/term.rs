@@ -4,7 +4,7 @@ use view::Lang;
 use view::words::glossary;
 use yew::{Component, Context, Html, Properties, html};
 
-/// The sheet's id, by which buttons open it.
+/// The popover's element ID, which buttons name in `popovertarget`.
 pub(crate) const SHEET: &str = "glossary";
 
 #[derive(PartialEq, Properties)]
@@ -40,6 +40,7 @@ impl Component for Glossary {
     }
 }
 
+/// The glossary's terms with their meanings, in alphabetical order.
 pub(crate) fn entries(lang: Lang, is_lab: bool) -> Html {
     html! {
         <dl tabindex="0">

@@ -1,4 +1,4 @@
-//! The time bar: play, the clock, the time line, and what the clusters wait for.
+//! The time bar: the play button, the clock, the timeline, and what the clusters are waiting for.
 
 use view::words::clock::minutes;
 use yew::{Callback, Html, html};
@@ -23,7 +23,7 @@ pub(crate) fn time_bar(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The time bar without the time line, whose marks would give a drill's cause away.
+/// The time bar without the timeline, whose markers would give a drill's cause away.
 pub(super) fn clock_bar(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <div class="time-bar transport">
@@ -35,16 +35,18 @@ pub(super) fn clock_bar(model: &Model, send: &Callback<Msg>) -> Html {
 
 fn clock(model: &Model, send: &Callback<Msg>) -> Html {
     let at = model.shown_at();
-    let (word, sign) = match model.playback.clock.is_playing() {
+    let (label_key, icon_path) = match model.playback.clock.is_playing() {
         true => ("pause", "M4 3 H7 V13 H4 Z M9 3 H12 V13 H9 Z"),
         false => ("play", "M5 2.5 L14 8 L5 13.5 Z"),
     };
-    let is_held = model.is_between_steps() && model.playback.cursor.is_none();
+    // Between a lesson's steps the clock stands still, unless the learner is looking at the past.
+    let is_disabled = model.is_between_steps() && model.playback.cursor.is_none();
     html! {
         <>
-            <button type="button" class="play" data-testid="play" aria-label={model.lang.text(word)}
-                aria-disabled={is_held.then_some("true")}
-                onclick={sends(send, Msg::TogglePlay)}>{ icon(sign) }</button>
+            <button type="button" class="play" data-testid="play"
+                aria-label={model.lang.text(label_key)}
+                aria-disabled={is_disabled.then_some("true")}
+                onclick={sends(send, Msg::TogglePlay)}>{ icon(icon_path) }</button>
             <span class="clock" data-testid="elapsed" data-ms={at.0.to_string()}>
                 { minutes(at.0) }
             </span>
@@ -52,9 +54,12 @@ fn clock(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// Why time passes as it does, and the button that moves it on.
+/// Says why the clock runs, stands or is slowed, with a button to skip ahead where that helps. The
+/// first case that applies is shown; with none, the last action's commands are.
 fn pace(model: &Model, send: &Callback<Msg>) -> Html {
-    let (lang, pace, now) = (model.lang, &model.guide.pace, model.shown_at());
+    let lang = model.lang;
+    let pace = &model.guide.pace;
+    let now = model.shown_at();
     if let Some(percent) = model.runs.shown.replayed() {
         return html! {
             <span role="status" data-testid="replaying">
@@ -62,6 +67,8 @@ fn pace(model: &Model, send: &Callback<Msg>) -> Html {
             </span>
         };
     }
+
+    // A button is its text key, its test ID and its message.
     let skip = |key| Some((key, "skip", Msg::Guide(GuideMsg::Skip)));
     let (text, button) = if model.playback.cursor.is_some() {
         (lang.text("looking-back").into(), Some(("to-newest", "to-now", Msg::Seek(Seek::Now))))
@@ -73,7 +80,9 @@ fn pace(model: &Model, send: &Callback<Msg>) -> Html {
         (lang.text("lesson-clock-stands").into(), None)
     } else if model.is_in_step() {
         (pace.awaited.map(|awaited| awaited.text(now, lang)).unwrap_or_default(), None)
-    } else if let Some(awaited) = pace.awaited.filter(|_| !model.is_opening()) {
+    } else if let Some(awaited) = pace.awaited
+        && !model.is_opening()
+    {
         (awaited.text(now, lang), skip("pace-skip"))
     } else if model.is_in_exercise() {
         (String::new(), skip("pace-skip-minute"))

@@ -1,5 +1,6 @@
-//! The time line, to be scrubbed: the writes that succeeded and failed in each release, and in the
-//! lab also its marks, bookmarks and branches.
+//! The timeline, a slider over an SVG track. The track has a row of bars per cluster that show when
+//! writes succeeded and failed, and in the lab also markers, bookmarks and branches. Long quiet
+//! periods are compressed, so a *position* on the timeline is not proportional to time.
 
 use std::fmt::Write as _;
 
@@ -17,29 +18,30 @@ use crate::effects;
 use crate::model::history::{Bookmark, BranchRow};
 use crate::model::{Mode, Model, Msg, Seek};
 
-/// The time line is drawn over so many tenths of a unit, whatever its length.
+/// The track's width in tenths of an SVG unit, however long the run is.
 const TENTHS: u64 = 10_000;
 
-/// The number of bars across the line.
+/// The number of bars in each cluster's row.
 const BARS: u64 = 100;
 
+/// The track, and over it the range input that moves the shown moment.
 pub(crate) fn time_line(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let timeline = model.runs.on_screen().timeline();
-    let place = timeline.place(model.shown_at());
+    let position = timeline.place(model.shown_at());
     let length = timeline.length();
     let oninput = when(send, |event: yew::InputEvent| {
-        effects::value_of(&event).parse().ok().map(|place| Msg::Seek(Seek::Place(place)))
+        effects::value_of(&event).parse().ok().map(|position| Msg::Seek(Seek::Place(position)))
     });
     let shown = model.shown_worlds();
-    let strip = |(row, &world): (usize, &usize)| {
-        html! { <Writes bars={bars(timeline, world)} {world} {row} rows={shown.len()} /> }
+    let writes_row = |(row, &cluster): (usize, &usize)| {
+        html! { <Writes bars={bars(timeline, cluster)} {cluster} {row} rows={shown.len()} /> }
     };
     let bookmarks = &model.runs.on_screen().bookmarks;
     html! {
         <div class="time-line">
             <svg class="track" viewBox="0 0 1000 34" preserveAspectRatio="none" aria-hidden="true">
-                { for shown.iter().enumerate().map(strip) }
+                { for shown.iter().enumerate().map(writes_row) }
                 { for timeline.waits().map(|wait| gap(wait.from, wait.to, timeline, lang)) }
                 if model.mode == Mode::Lab {
                     { for model.branch_rows().iter().map(|row| fork(row, timeline)) }
@@ -48,33 +50,41 @@ pub(crate) fn time_line(model: &Model, send: &Callback<Msg>) -> Html {
                 }
             </svg>
             <input type="range" min="0" max={length.max(1).to_string()} step="1"
-                value={place.to_string()} {oninput} data-testid="scrubber"
+                value={position.to_string()} {oninput} data-testid="scrubber"
                 aria-label={lang.text("time-line")}
                 aria-valuetext={Elapsed(model.shown_at()).to_string()} />
         </div>
     }
 }
 
-/// Whether any write succeeded in the time of a bar, and whether any failed.
-type Bar = (bool, bool);
+/// What happened to a cluster's writes during the time that one bar covers.
+#[derive(PartialEq)]
+struct Bar {
+    has_succeeded: bool,
+    has_failed: bool,
+}
 
-fn bars(timeline: &Timeline, world: usize) -> Vec<Bar> {
+/// A cluster's bars, from the request counters of the recorded frames at each bar's two edges.
+fn bars(timeline: &Timeline, cluster: usize) -> Vec<Bar> {
     let frames = timeline.frames();
-    // The index of the first recorded view at or after the left edge of a bar.
+    // The index of the first frame at or after the left edge of a bar.
     let frame_at = |bar: u64| {
         let moment = timeline.at_place(timeline.length() * bar / BARS).unwrap_or_default();
         frames.partition_point(|frame| frame.at < moment).min(frames.len() - 1)
     };
+
     let bar = |bar: u64| {
         let end = frame_at(bar + 1);
         // A bar covers at least a second, or it could fall between two writes.
-        let before = frames.partition_point(|frame| frame.at.after(SECOND) <= frames[end].at);
-        let start = frame_at(bar).min(before.saturating_sub(1));
-        let [first, last] = [start, end].map(|at| frames[at].worlds[world].requests);
+        let older_count = frames.partition_point(|frame| frame.at.after(SECOND) <= frames[end].at);
+        let start = frame_at(bar).min(older_count.saturating_sub(1));
+        let [first, last] = [start, end].map(|index| frames[index].worlds[cluster].requests);
+
+        let has_succeeded = last.answered > first.answered;
         // A write that waits for a leader has not been counted as refused yet.
-        let is_out = frames[end].worlds[world].findings.health == Health::Unavailable;
-        let has_succeeded = first.answered < last.answered;
-        (has_succeeded, first.refused < last.refused || is_out && !has_succeeded)
+        let is_unavailable = frames[end].worlds[cluster].findings.health == Health::Unavailable;
+        let has_failed = last.refused > first.refused || (is_unavailable && !has_succeeded);
+        Bar { has_succeeded, has_failed }
     };
     (0..BARS).map(bar).collect()
 }
@@ -82,8 +92,8 @@ fn bars(timeline: &Timeline, world: usize) -> Vec<Bar> {
 #[derive(PartialEq, Properties)]
 struct WritesProps {
     bars: Vec<Bar>,
-    world: usize,
-    /// Its place among the rows of the clusters that are shown.
+    cluster: usize,
+    /// The index of this cluster's row among the `rows` that are shown.
     row: usize,
     rows: usize,
 }
@@ -91,27 +101,33 @@ struct WritesProps {
 /// One cluster's row of bars: green while writes succeeded, red while they failed, and gray while
 /// there were none. A bar with both is half of each.
 #[component]
-fn Writes(WritesProps { bars, world, row, rows }: &WritesProps) -> Html {
-    let height = 36 / *rows as u64 - 2;
-    let top = *row as u64 * (height + 2);
-    let mut paths = [String::new(), String::new(), String::new()];
-    let mut add = |path: usize, bar: u64, top: u64, height: u64| {
-        let _ = write!(paths[path], "M{} {top}h7v{height}h-7z", 10 * bar + 1);
-    };
-    for (bar, writes) in (0..).zip(bars) {
-        match writes {
+fn Writes(WritesProps { bars, cluster, row, rows }: &WritesProps) -> Html {
+    const ALL_ROWS_HEIGHT: u64 = 36;
+    const ROW_GAP: u64 = 2;
+    let height = ALL_ROWS_HEIGHT / *rows as u64 - ROW_GAP;
+    let top = *row as u64 * (height + ROW_GAP);
+
+    // All bars of one color are one SVG path.
+    let mut succeeded = String::new();
+    let mut failed = String::new();
+    let mut none = String::new();
+    for (index, bar) in (0_u64..).zip(bars) {
+        // A bar is 7 units wide, in a slot of 10.
+        let add_rect = |path: &mut String, top: u64, height: u64| {
+            let _ = write!(path, "M{} {top}h7v{height}h-7z", 10 * index + 1);
+        };
+        match (bar.has_succeeded, bar.has_failed) {
             (true, true) => {
-                add(1, bar, top, height / 2);
-                add(0, bar, top + height / 2, height - height / 2);
+                add_rect(&mut failed, top, height / 2);
+                add_rect(&mut succeeded, top + height / 2, height - height / 2);
             }
-            (true, false) => add(0, bar, top + height / 4, height - height / 4),
-            (false, true) => add(1, bar, top, height),
-            (false, false) => add(2, bar, top + height - height / 4, height / 4),
+            (true, false) => add_rect(&mut succeeded, top + height / 4, height - height / 4),
+            (false, true) => add_rect(&mut failed, top, height),
+            (false, false) => add_rect(&mut none, top + height - height / 4, height / 4),
         }
     }
-    let [succeeded, failed, none] = paths;
     html! {
-        <g data-testid={format!("writes-{world}")}>
+        <g data-testid={format!("writes-{cluster}")}>
             <path class="writes-ok" d={succeeded} />
             <path class="writes-failed" d={failed} />
             <path class="writes-none" d={none} />
@@ -119,18 +135,21 @@ fn Writes(WritesProps { bars, world, row, rows }: &WritesProps) -> Html {
     }
 }
 
-fn share(place: u64, length: u64) -> String {
-    let tenths = TENTHS * place / length.max(1);
+/// A moment's distance from the track's left end, in tenths of an SVG unit.
+fn x_in_tenths(moment: Millis, timeline: &Timeline) -> u64 {
+    TENTHS * timeline.place(moment) / timeline.length().max(1)
+}
+
+/// A moment's x coordinate on the track, with one decimal.
+fn x(moment: Millis, timeline: &Timeline) -> String {
+    let tenths = x_in_tenths(moment, timeline);
     format!("{}.{}", tenths / 10, tenths % 10)
 }
 
-fn x(moment: Millis, timeline: &Timeline) -> String {
-    share(timeline.place(moment), timeline.length())
-}
-
-fn tick(mark: &Mark, timeline: &Timeline) -> Html {
-    let x = x(mark.at, timeline);
-    let (class, top) = match mark.kind {
+/// A vertical line at a marker's moment. Its class and height show the marker's kind.
+fn tick(marker: &Mark, timeline: &Timeline) -> Html {
+    let x = x(marker.at, timeline);
+    let (class, top) = match marker.kind {
         MarkKind::Command => ("tick command", "6"),
         MarkKind::Refusal => ("tick refusal", "6"),
         MarkKind::Failure => ("tick failure", "10"),
@@ -139,7 +158,7 @@ fn tick(mark: &Mark, timeline: &Timeline) -> Html {
     html! { <line {class} x1={x.clone()} x2={x} y1={top} y2="30" /> }
 }
 
-/// A long wait is underlined with dots, since it is not drawn to scale.
+/// A dotted line under a long quiet period, to show that it is not drawn to scale.
 fn gap(from: Millis, to: Millis, timeline: &Timeline, lang: Lang) -> Html {
     let (from_x, to_x) = (x(from, timeline), x(to, timeline));
     let title = format!("{} {}", lang.text("quiet-for"), roughly(to.since(from)));
@@ -148,19 +167,21 @@ fn gap(from: Millis, to: Millis, timeline: &Timeline, lang: Lang) -> Html {
     }
 }
 
+/// A small fork at the moment where another branch of the run begins.
 fn fork(row: &BranchRow, timeline: &Timeline) -> Html {
     if row.is_shown {
         return Html::default();
     }
-    let tenths = TENTHS * timeline.place(row.from) / timeline.length().max(1);
-    let from = tenths.min(TENTHS - 150) / 10;
-    let d = format!("M{from} 18 L{} 32 H{}", from + 8, from + 15);
+    // The fork is 15 units wide, and must stay on the track.
+    let left = x_in_tenths(row.from, timeline).min(TENTHS - 150) / 10;
+    let d = format!("M{left} 18 L{} 32 H{}", left + 8, left + 15);
     html! { <path class="fork" {d} /> }
 }
 
 fn flag(bookmark: &Bookmark, timeline: &Timeline) -> Html {
-    let tenths = TENTHS * timeline.place(bookmark.at) / timeline.length().max(1);
-    let left = (tenths / 10).clamp(4, 996);
-    let d = format!("M{} 0 H{} V12 L{left} 8 L{} 12 Z", left - 4, left + 4, left - 4);
+    // The flag is 8 units wide, and must stay on the track.
+    let center = (x_in_tenths(bookmark.at, timeline) / 10).clamp(4, 996);
+    let (left, right) = (center - 4, center + 4);
+    let d = format!("M{left} 0 H{right} V12 L{center} 8 L{left} 12 Z");
     html! { <path class="flag" {d} /> }
 }

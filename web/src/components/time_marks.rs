@@ -1,4 +1,4 @@
-//! The branches, bookmarks and marks of the time line as buttons: the line by keyboard, in words.
+//! The timeline's branches, bookmarks and markers as labelled buttons, which a keyboard can reach.
 
 use std::rc::Rc;
 
@@ -43,6 +43,7 @@ impl Component for TimeMarks {
     }
 }
 
+/// The button that switches to a branch of the run.
 fn branch(row: &BranchRow, send: &Callback<Msg>) -> Html {
     let number = row.number;
     let title = format!("{} {}", Elapsed(row.from), row.name);
@@ -58,6 +59,7 @@ fn branch(row: &BranchRow, send: &Callback<Msg>) -> Html {
     }
 }
 
+/// The button that goes to a bookmark's moment.
 fn named(bookmark: &Bookmark, send: &Callback<Msg>) -> Html {
     let at = bookmark.at;
     html! {
@@ -70,8 +72,9 @@ fn named(bookmark: &Bookmark, send: &Callback<Msg>) -> Html {
     }
 }
 
-fn label(index: usize, mark: &MarkLabel, send: &Callback<Msg>) -> Html {
-    let MarkLabel { at, kind, text } = mark;
+/// The button that goes to the moment of a marker: a command, a refusal, a failure or a divergence.
+fn label(index: usize, marker: &MarkLabel, send: &Callback<Msg>) -> Html {
+    let MarkLabel { at, kind, text } = marker;
     let at = *at;
     let class = match kind {
         MarkKind::Command => "",

@@ -1,4 +1,4 @@
-//! The progress of the tour, and the ways out of free play.
+//! The row that shows the tour's progress, or in free play the links to other things to do.
 
 use figure::action_bar::tour_progress;
 use yew::{Callback, Html, html};
@@ -9,15 +9,16 @@ use crate::model::strip::StripMsg;
 use crate::model::tour::TourMsg;
 use crate::model::{Mode, Model, Msg};
 
-/// The steps of the act; or the ways out of free play, and the tools that compare releases. The
-/// tour has those at its ending.
+/// On the tour, the progress through the act's steps. Otherwise links that return to the tour,
+/// restart the run, or compare releases. The tour offers the comparisons at its ending instead.
 pub(crate) fn progress(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     if model.is_on_tour() {
-        let (at, count) = model.tour_progress();
-        return tour_progress(at, count, lang);
+        let (current, count) = model.tour_progress();
+        return tour_progress(current, count, lang);
     }
-    let can_restart = model.mode == Mode::Lab || model.mode == Mode::Playground && model.can_undo();
+    let can_restart =
+        model.mode == Mode::Lab || (model.mode == Mode::Playground && model.can_undo());
     html! {
         <>
             if model.is_tour() {

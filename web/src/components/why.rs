@@ -1,5 +1,5 @@
-//! The answer to “Why?”: two plain sentences, and folded below them the chain of causes, from the
-//! event back to the command or failure that it follows from.
+//! The answer to “Why?”: a summary in two sentences, and collapsed below it the chain of causes,
+//! from the event back to the command or failure that started it.
 
 use std::rc::Rc;
 
@@ -22,10 +22,12 @@ use crate::model::{Model, Msg};
 /// The number of log entries below the causes.
 const LOG_LINES: usize = 3;
 
+/// The panel with the answer to the open question, if there is one.
 pub(super) fn why(model: &Model, send: &Callback<Msg>) -> Html {
     let Some(answer) = model.side.answer.clone() else { return Html::default() };
-    let worlds = Vec::from_iter((0..model.frame.worlds.len()).map(|it| release_name(model, it)));
-    html! { <WhyPanel lang={model.lang} {answer} {worlds} send={send.clone()} /> }
+    let cluster_count = model.frame.worlds.len();
+    let releases: Vec<_> = (0..cluster_count).map(|cluster| release_name(model, cluster)).collect();
+    html! { <WhyPanel lang={model.lang} {answer} {releases} send={send.clone()} /> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -33,7 +35,7 @@ struct Props {
     lang: Lang,
     answer: Rc<Answer>,
     /// The release of each cluster.
-    worlds: Vec<&'static str>,
+    releases: Vec<&'static str>,
     send: Callback<Msg>,
 }
 
@@ -48,65 +50,69 @@ impl Component for WhyPanel {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let p = ctx.props();
-        let close = sends(&p.send, Msg::Side(SideMsg::Close));
-        let onkeydown = when(&p.send, |event: KeyboardEvent| {
-            (event.key() == "Escape").then(|| {
-                event.stop_propagation();
-                Msg::Side(SideMsg::Close)
-            })
+        let props = ctx.props();
+        let close = sends(&props.send, Msg::Side(SideMsg::Close));
+        let onkeydown = when(&props.send, |event: KeyboardEvent| {
+            if event.key() != "Escape" {
+                return None;
+            }
+            event.stop_propagation();
+            Some(Msg::Side(SideMsg::Close))
         });
-        let title = p.lang.text("why");
+        let title = props.lang.text("why");
         html! {
             <section class="panel causes" aria-label={title} data-testid="why" {onkeydown}>
                 <h2>
                     { title }
-                    if 1 < p.worlds.len() { { worlds(p) } }
+                    if props.releases.len() > 1 { { worlds(props) } }
                     <button type="button" class="quiet" id="why-close" onclick={close}
-                        aria-label={p.lang.text("close")}>{ "✕" }</button>
+                        aria-label={props.lang.text("close")}>{ "✕" }</button>
                 </h2>
                 <div class="in-short" data-testid="why-summary" aria-live="polite">
-                    if let Some(summary) = &p.answer.summary {
+                    if let Some(summary) = &props.answer.summary {
                         <p><b>{ &summary.state }</b></p>
                         <p>{ with_code(&summary.root) }</p>
                     } else {
-                        <p>{ p.lang.text("why-not-so") }</p>
+                        <p>{ props.lang.text("why-not-so") }</p>
                     }
                 </div>
-                if p.answer.path.is_some() || p.answer.log.is_some() { { details(p) } }
-                { for p.answer.fix.as_ref().map(|fix| what_helps(p.lang, fix)) }
+                if props.answer.path.is_some() || props.answer.log.is_some() { { details(props) } }
+                { for props.answer.fix.as_ref().map(|fix| what_helps(props.lang, fix)) }
             </section>
         }
     }
 }
 
-/// The chain with its identifiers, and the log lines.
-fn details(p: &Props) -> Html {
-    let key = if p.answer.log.is_some() { "why-details-with-log" } else { "why-details" };
+/// The collapsed section with the chain of causes, and the log lines about the address cache.
+fn details(props: &Props) -> Html {
+    let key = if props.answer.log.is_some() { "why-details-with-log" } else { "why-details" };
     html! {
         <details data-testid="why-details">
-            <summary>{ p.lang.text(key) }</summary>
-            if let Some(path) = &p.answer.path { { whole(p, path) } }
-            if let Some(lines) = &p.answer.log {
+            <summary>{ props.lang.text(key) }</summary>
+            if let Some(path) = &props.answer.path { { whole(props, path) } }
+            if let Some(lines) = &props.answer.log {
                 <div class="cache-log" data-testid="cache-log">
-                    <p>{ p.lang.text("why-cache-log") }</p>
+                    <p>{ props.lang.text("why-cache-log") }</p>
                     { for lines.iter().take(LOG_LINES).map(log::entry) }
-                    if lines.is_empty() { <p class="mute">{ p.lang.text("inspect-nothing") }</p> }
+                    if lines.is_empty() {
+                        <p class="mute">{ props.lang.text("inspect-nothing") }</p>
+                    }
                 </div>
             }
         </details>
     }
 }
 
-fn worlds(p: &Props) -> Html {
+/// A button for each cluster's release, which asks the same question in that cluster.
+fn worlds(props: &Props) -> Html {
     html! {
-        <span class="segments" role="group" aria-label={p.lang.text("why-in-world")}>
-            { for p.worlds.iter().enumerate().map(|(world, release)| {
-                let is_asked = world == p.answer.asked.world;
+        <span class="segments" role="group" aria-label={props.lang.text("why-in-world")}>
+            { for props.releases.iter().enumerate().map(|(cluster, release)| {
+                let is_asked = cluster == props.answer.asked.world;
                 html! {
                     <button type="button" class={classes!(is_asked.then_some("on"))}
                         aria-pressed={is_asked.to_string()}
-                        onclick={sends(&p.send, Msg::Side(SideMsg::AskIn(world)))}>
+                        onclick={sends(&props.send, Msg::Side(SideMsg::AskIn(cluster)))}>
                         { *release }
                     </button>
                 }
@@ -115,31 +121,32 @@ fn worlds(p: &Props) -> Html {
     }
 }
 
-fn whole(p: &Props, path: &Path) -> Html {
+/// The causes from the event back to its origin, joined by "because", and the number of events.
+fn whole(props: &Props, path: &Path) -> Html {
     let last = path.causes.len().saturating_sub(1);
     html! {
         <>
             <ol class="chain">
-                { for path.causes.iter().enumerate().map(|(at, cause)| {
-                    let link = match at {
+                { for path.causes.iter().enumerate().map(|(index, cause)| {
+                    let connective = match index {
                         0 => "",
-                        _ if at == last => p.lang.text("why-origin"),
-                        _ => p.lang.text("why-because"),
+                        _ if index == last => props.lang.text("why-origin"),
+                        _ => props.lang.text("why-because"),
                     };
-                    one_cause(p, cause, link)
+                    one_cause(props, cause, connective)
                 }) }
             </ol>
             <p class="mute">
-                { text!(p.lang, "why-events", count = path.events.saturating_sub(1)) }
+                { text!(props.lang, "why-events", count = path.events.saturating_sub(1)) }
             </p>
         </>
     }
 }
 
-/// What fixes it, as `precheck` says it.
+/// The advice on how to fix the problem, in the words of `precheck`, or a note that it is pending.
 fn what_helps(lang: Lang, fix: &Fix) -> Html {
     let text = match &fix.found {
-        Some(found) => advice_text(found, lang),
+        Some(advice) => advice_text(advice, lang),
         None => lang.text("advice-pending").to_owned(),
     };
     html! {
@@ -150,25 +157,26 @@ fn what_helps(lang: Lang, fix: &Fix) -> Html {
     }
 }
 
-fn one_cause(p: &Props, cause: &Cause, link: &'static str) -> Html {
+/// One cause of the chain, the release behavior that decided it, and other causes that contributed.
+fn one_cause(props: &Props, cause: &Cause, connective: &'static str) -> Html {
     let class = classes!("cause", (cause.importance == Importance::Major).then_some("turning"));
     html! {
         <li {class}>
-            { sentence(p, cause, link) }
-            { for cause.decided_by.map(|behaviour| html! {
+            { sentence(props, cause, connective) }
+            { for cause.decided_by.map(|behavior| html! {
                 <p class="source">
-                    { p.lang.text("why-decided-by") }{ " " }
-                    <b>{ behaviour.question }{ ": " }{ behaviour.value.label }</b>
-                    { " " }<code>{ behaviour.value.source }</code>
+                    { props.lang.text("why-decided-by") }{ " " }
+                    <b>{ behavior.question }{ ": " }{ behavior.value.label }</b>
+                    { " " }<code>{ behavior.value.source }</code>
                 </p>
             }) }
             if !cause.others.is_empty() {
                 <details>
                     <summary>
-                        { p.lang.text("why-also") }{ format!(" ({})", cause.others.len()) }
+                        { props.lang.text("why-also") }{ format!(" ({})", cause.others.len()) }
                     </summary>
                     <ul>{ for cause.others.iter().map(|other| html! {
-                        <li>{ sentence(p, other, "") }</li>
+                        <li>{ sentence(props, other, "") }</li>
                     }) }</ul>
                 </details>
             }
@@ -176,17 +184,17 @@ fn one_cause(p: &Props, cause: &Cause, link: &'static str) -> Html {
     }
 }
 
-/// What happened, with a button that goes to its moment.
-fn sentence(p: &Props, cause: &Cause, link: &'static str) -> Html {
-    let (at, about) = (cause.at, cause.about);
+/// A cause's sentence after `connective` (such as "because"), with a button to go to its moment.
+fn sentence(props: &Props, cause: &Cause, connective: &'static str) -> Html {
+    let Cause { at, about, .. } = *cause;
     html! {
         <p>
-            <button type="button" class="link when" title={p.lang.text("why-go-there")}
-                onclick={sends(&p.send, Msg::Side(SideMsg::Visit(at, about)))}>
+            <button type="button" class="link when" title={props.lang.text("why-go-there")}
+                onclick={sends(&props.send, Msg::Side(SideMsg::Visit(at, about)))}>
                 <time>{ Elapsed(at).to_string() }</time>
             </button>
-            if !link.is_empty() {
-                <em>{ link }</em>
+            if !connective.is_empty() {
+                <em>{ connective }</em>
             }
             <span>{ &cause.text }</span>
         </p>

@@ -1,4 +1,5 @@
-//! The clusters on the screen: their scene or their tables, the choice of view, and their releases.
+//! The clusters on the screen: their picture, heatmap or table, the controls of the view, and each
+//! cluster's release. Compared clusters are named by letters: A, B, C and D.
 
 use std::rc::Rc;
 
@@ -19,10 +20,13 @@ use crate::model::guide::GuideMsg;
 use crate::model::viewing::ViewMsg;
 use crate::model::{Model, Msg, ViewForm};
 
-/// The room that the heading and legend of a heatmap take, in pixels.
+/// The height that a heatmap's heading and legend take, in pixels.
 const HEAT_MARGIN: f64 = 76.0;
+/// The pixels between clusters that are shown side by side.
+const CLUSTER_GAP: f64 = 12.0;
 
-/// The Regions in the chosen form, or the monitoring in their place, once their box is measured.
+/// The clusters as a picture, heatmaps or tables, or else their monitoring. Empty until the
+/// available space has been measured.
 pub(crate) fn regions(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) -> Html {
     let Some(room) = model.screen.room else { return Html::default() };
     if model.viewing.scene.layers.has(Layer::Monitoring) {
@@ -31,11 +35,14 @@ pub(crate) fn regions(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>)
     if model.view_form() == ViewForm::Picture {
         return html! { <LivePicture feed={feed.clone()} send={send.clone()} /> };
     }
-    let (lang, shown) = (model.lang, model.shown_worlds());
-    let width = f64::from(room.width) / shown.len() as f64 - 12.0;
-    let one = |index: usize| {
-        let (view, rows, send) =
-            (model.world(index), model.graph.rows[index].clone(), send.clone());
+
+    let lang = model.lang;
+    let shown = model.shown_worlds();
+    let width = f64::from(room.width) / shown.len() as f64 - CLUSTER_GAP;
+    let (matching_count, _) = model.graph.found;
+    let cluster_section = |index: usize| {
+        let view = model.world(index);
+        let rows = model.graph.rows[index].clone();
         let heading = format!("{} · {}", name(index), release_name(model, index));
         html! {
             <section key={index} aria-label={heading.clone()}
@@ -43,9 +50,9 @@ pub(crate) fn regions(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>)
                 <h2>{ heading }</h2>
                 if model.view_form() == ViewForm::Heat {
                     <Heat {index} {lang} {rows} stretch={model.graph.stretch}
-                        all={model.graph.found.0} differing={model.differing.clone()}
-                        selected={model.selected}
-                        size={(width, f64::from(room.height) - HEAT_MARGIN)} {send} />
+                        all={matching_count} differing={model.differing.clone()}
+                        selected={model.selected} send={send.clone()}
+                        size={(width, f64::from(room.height) - HEAT_MARGIN)} />
                 } else {
                     <div class="twin-box" tabindex="0">
                         <RegionTable {lang} matrix={view.matrix.clone()} {rows}
@@ -58,14 +65,16 @@ pub(crate) fn regions(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>)
     };
     html! {
         <div class="twins">
-            <div class="twin-row">{ for shown.iter().copied().map(one) }</div>
+            <div class="twin-row">{ for shown.iter().copied().map(cluster_section) }</div>
             if model.view_form() == ViewForm::Heat { { heat::legend(lang) } }
         </div>
     }
 }
 
+/// The controls above the scene: which cluster is shown, the layers, and the zoom level.
 pub(crate) fn view_choices(model: &Model, send: &Callback<Msg>) -> Html {
-    let (lang, viewing) = (model.lang, &model.viewing);
+    let lang = model.lang;
+    let viewing = &model.viewing;
     let checkbox = |id: &'static str, key, is_on: bool, msg: ViewMsg| {
         html! {
             <label>
@@ -75,7 +84,8 @@ pub(crate) fn view_choices(model: &Model, send: &Callback<Msg>) -> Html {
             </label>
         }
     };
-    let layer = |layer: Layer| {
+
+    let layer_checkbox = |layer: Layer| {
         let key = match layer {
             Layer::Messages => "layer-messages",
             Layer::Logs => "layer-logs",
@@ -84,12 +94,13 @@ pub(crate) fn view_choices(model: &Model, send: &Callback<Msg>) -> Html {
             Layer::Disks => "layer-disks",
             Layer::Counts => "layer-counts",
             Layer::Components => "layer-components",
-            // The lab has it among its inspectors, and the course has a button for it.
+            // Monitoring is an inspector in the lab, and has its own button in the course.
             Layer::Monitoring => return Html::default(),
         };
         checkbox(key, key, viewing.scene.layers.has(layer), ViewMsg::Layer(layer))
     };
-    let side = |index: usize| {
+
+    let cluster_button = |index: usize| {
         html! {
             <button type="button" aria-pressed={model.shown_worlds().contains(&index).to_string()}
                 data-testid={format!("side-{index}")}
@@ -98,16 +109,18 @@ pub(crate) fn view_choices(model: &Model, send: &Callback<Msg>) -> Html {
             </button>
         }
     };
-    let both = checkbox("show-both", "layer-both", viewing.wants_both, ViewMsg::ToggleBoth);
+
+    let both_checkbox =
+        checkbox("show-both", "layer-both", viewing.wants_both, ViewMsg::ToggleBoth);
     let press = send.reform(|name| Msg::Guide(GuideMsg::Press(name, None)));
     html! {
         <>
             if model.has_switch() {
                 <div class="view-switch" role="group" aria-label={lang.text("cluster")}>
-                    { for (0..model.frame.worlds.len()).map(side) }
+                    { for (0..model.frame.worlds.len()).map(cluster_button) }
                 </div>
             }
-            if model.is_in_course() {
+            if model.activity().is_course() {
                 <div class="view-switch">
                     <button type="button" data-testid="to-monitoring"
                         aria-pressed={viewing.scene.layers.has(Layer::Monitoring).to_string()}
@@ -119,9 +132,9 @@ pub(crate) fn view_choices(model: &Model, send: &Callback<Msg>) -> Html {
             <details class="layers">
                 <summary data-testid="layers">{ lang.text("view-layers") }</summary>
                 <div>
-                    { for Layer::ALL.map(layer) }
+                    { for Layer::ALL.map(layer_checkbox) }
                     if model.frame.worlds.len() == 2 {
-                        { both }
+                        { both_checkbox }
                     }
                 </div>
             </details>
@@ -130,18 +143,18 @@ pub(crate) fn view_choices(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The release of each cluster. A lesson has its own.
+/// A dropdown for each cluster's release. A lesson's release is fixed, and is only named.
 pub(crate) fn releases(model: &Model, send: &Callback<Msg>) -> Html {
-    if model.is_in_course() {
+    if model.activity().is_course() {
         return html! { <span>{ "TiKV " }{ release_name(model, 0) }</span> };
     }
     if model.has_folded_actions() {
         return Html::default();
     }
-    let choice = |(index, chosen): (usize, Option<Release>)| {
-        html! { <ReleaseChoice lang={model.lang} {index} {chosen} send={send.clone()} /> }
+    let picker = |(index, chosen): (usize, Option<Release>)| {
+        html! { <ReleasePicker lang={model.lang} {index} {chosen} send={send.clone()} /> }
     };
-    model.runs.on_screen().releases().into_iter().enumerate().map(choice).collect()
+    model.runs.on_screen().releases().into_iter().enumerate().map(picker).collect()
 }
 
 #[derive(PartialEq, Properties)]
@@ -153,12 +166,13 @@ struct ReleaseProps {
     send: Callback<Msg>,
 }
 
-/// The release's short name under a transparent list, whose options name whole ranges.
+/// The release's short name, under a transparent dropdown whose options name ranges of releases.
 #[component]
-fn ReleaseChoice(props: &ReleaseProps) -> Html {
+fn ReleasePicker(props: &ReleaseProps) -> Html {
     let ReleaseProps { lang, index, chosen, ref send } = *props;
     let onchange = when(send, move |event: yew::Event| {
-        Release::from_name(&effects::value_of(&event)).map(|it| Msg::SetRelease(index, it))
+        let release = Release::from_name(&effects::value_of(&event))?;
+        Some(Msg::SetRelease(index, release))
     });
     html! {
         <span class="release-choice">
@@ -182,9 +196,9 @@ fn ReleaseChoice(props: &ReleaseProps) -> Html {
     }
 }
 
-/// `8.5.2`, or "Custom" for behaviors that no release has.
-pub(crate) fn release_name(model: &Model, index: usize) -> &'static str {
-    let release = model.runs.on_screen().knobs()[index].0;
+/// A cluster's release, such as `8.5.2`, or "Custom" for behaviors that no release has.
+pub(crate) fn release_name(model: &Model, cluster: usize) -> &'static str {
+    let release = model.runs.on_screen().knobs()[cluster].release;
     release.map_or(model.lang.text("release-custom"), Release::name)
 }
 
@@ -192,16 +206,16 @@ pub(crate) fn release_name(model: &Model, index: usize) -> &'static str {
 pub(crate) fn target_name(model: &Model) -> String {
     match model.target() {
         Target::All => all_names(model.frame.worlds.len()),
-        Target::One(world) => name(world),
+        Target::One(cluster) => name(cluster),
     }
 }
 
-/// `A + B`: the names of so many clusters.
-pub(crate) fn all_names(worlds: usize) -> String {
-    (0..worlds).map(name).collect::<Vec<_>>().join(" + ")
+/// The letters of the first `count` clusters, such as `A + B`.
+pub(crate) fn all_names(count: usize) -> String {
+    (0..count).map(name).collect::<Vec<_>>().join(" + ")
 }
 
-/// A, B, C …
+/// The letter that names the cluster at `index`: A, B, C …
 pub(crate) fn name(index: usize) -> String {
     char::from(b'A' + u8::try_from(index % 26).unwrap_or(0)).to_string()
 }

@@ -1,4 +1,5 @@
-//! Hands flights and simple movements to the browser, which plays them without the page.
+//! Plays moving messages and simple movements of shapes with the Web Animations API, so that the
+//! page need not render their frames. A `Pose` is one keyframe: an offset and an opacity.
 
 use figure::drawing::{MOVEMENT_MS, Pose, Track, px};
 use js_sys::{Array, Object, Reflect};
@@ -20,7 +21,7 @@ extern "C" {
     fn cancel(this: &Animation);
 }
 
-/// An animation, which ends when this is dropped.
+/// A browser animation, which is cancelled when this is dropped.
 pub(crate) struct Playing(Animation);
 
 impl Drop for Playing {
@@ -29,32 +30,34 @@ impl Drop for Playing {
     }
 }
 
-/// Shows the invisible element of a message on its way. It stays at the end of the leg, unless it
-/// has arrived there.
-pub(crate) fn fly(element: &Element, poses: &[Pose], leg: Leg) -> Playing {
+/// Moves a message's element, which is otherwise invisible, through `poses`. If `motion` ends
+/// before the destination, the message stays there. If it arrives, it disappears.
+pub(crate) fn fly(element: &Element, poses: &[Pose], motion: Leg) -> Playing {
+    let stops_midway = motion.to < 1.0;
     let timing = object(&[
-        ("delay", leg.waits_ms.into()),
-        ("duration", leg.lasts_ms.into()),
-        ("fill", if leg.to < 1.0 { "forwards" } else { "none" }.into()),
+        ("delay", motion.waits_ms.into()),
+        ("duration", motion.lasts_ms.into()),
+        ("fill", if stops_midway { "forwards" } else { "none" }.into()),
     ]);
     play(element, &keyframes(poses), &timing)
 }
 
-/// Plays a movement on the shapes of the picture within `parent`, which show its first frame.
+/// Animates the shapes of the picture inside `parent`, which must show the movement's first frame.
+/// Each track has the keyframes of the shape at one index.
 pub(crate) fn glide(parent: &Element, tracks: &[Track]) -> Vec<Playing> {
     let first = parent.query_selector(".p-shapes > *").ok().flatten();
     let shapes = Vec::from_iter(std::iter::successors(first, Element::next_element_sibling));
     let timing = object(&[("duration", MOVEMENT_MS.into()), ("fill", "forwards".into())]);
-    let one =
+    let animate =
         |track: &Track| Some(play(shapes.get(track.item)?, &keyframes(&track.poses), &timing));
-    tracks.iter().filter_map(one).collect()
+    tracks.iter().filter_map(animate).collect()
 }
 
 fn play(element: &Element, keyframes: &Object, timing: &Object) -> Playing {
     Playing(element.unchecked_ref::<Animatable>().animate(keyframes, timing))
 }
 
-/// Only transform and opacity change, so nothing is laid out or painted on the way.
+/// The keyframes for `poses`. Only transform and opacity change, which needs no layout or paint.
 fn keyframes(poses: &[Pose]) -> Object {
     let transform = |Pose { offset: (x, y), .. }: &Pose| {
         JsValue::from(["translate(", &px(*x), "px,", &px(*y), "px)"].concat())

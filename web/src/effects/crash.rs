@@ -10,14 +10,14 @@ extern "C" {
     #[wasm_bindgen(js_name = hasCrashed)]
     pub(crate) fn has_crashed() -> bool;
 
-    /// Hands over the file that the crash dialog offers.
+    /// Gives the script the journal of all runs, which the crash dialog offers as the file `name`.
     #[wasm_bindgen(js_name = holdRuns)]
     pub(crate) fn hold_runs(name: &str, journal: &str, is_stored: bool);
 
-    /// The crashes in a row at this entry of the tab's history; `None` on a first visit.
+    /// The number of crashes in a row at this entry of the tab's history; `None` on a first visit.
     pub(crate) fn count() -> Option<u32>;
 
-    /// Sets that count to 0.
+    /// Sets the number of crashes in a row to 0.
     #[wasm_bindgen(js_name = resetCount)]
     pub(crate) fn reset_count();
 }

@@ -1,4 +1,5 @@
-//! Both ends of the workers that explore: the page's calls, and the function that a worker calls.
+//! Both ends of the web workers that compare releases and search for a difference: the page's calls
+//! that start and stop them, and the function that a worker runs.
 
 use wasm_bindgen::prelude::{Closure, JsValue, wasm_bindgen};
 
@@ -14,12 +15,12 @@ extern "C" {
     #[wasm_bindgen(js_name = stopExploring)]
     fn stop_workers(task: &str);
 
-    /// A worker's own way to the page.
+    /// Posts a message from a worker to the page.
     #[wasm_bindgen(js_name = postMessage)]
     fn post(report: &str);
 }
 
-/// Gives a run file to new workers. `report` gets their reports in batches.
+/// Starts workers for a task on the run file `run`. `report` gets their reports in batches.
 pub(crate) fn start(task: Task, run: &str, report: impl Fn(String) + 'static) {
     start_workers(task.name(), run, Closure::<dyn Fn(String)>::new(report).into_js_value());
 }
@@ -29,7 +30,7 @@ pub(crate) fn stop(task: Task) {
     stop_workers(task.name());
 }
 
-/// Does a task in the worker that calls this, and posts its reports.
+/// Runs a task inside the calling worker, and posts its reports to the page.
 pub(crate) fn work(task: &str, run: &str) {
     exploring::work(task, run, |report| post(&report));
 }

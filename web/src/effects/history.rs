@@ -1,39 +1,41 @@
-//! The tab's history. Playground and lab are one document, so each entry notes which of them it is.
+//! The tab's history. Playground and lab are one document, so each entry's state records the mode.
 
 use gloo::events::EventListener;
 use js_sys::{Object, Reflect};
 use wasm_bindgen::JsCast;
 use web_sys::History;
 
-/// The field of an entry's state. `crash.js` keeps its own beside it.
+/// The field of an entry's state that holds the mode. `crash.js` stores its own field beside it.
 const IS_LAB: &str = "isLab";
 
 fn history() -> Option<History> {
     web_sys::window()?.history().ok()
 }
 
-/// Whether the present entry is the lab's. `None` for a new one, such as that of a link to an ID.
+/// Whether the current entry belongs to the lab. `None` if it records no mode yet, for example
+/// after following a link to an element's ID.
 pub(crate) fn is_lab() -> Option<bool> {
     Reflect::get(&history()?.state().ok()?, &IS_LAB.into()).ok()?.as_bool()
 }
 
+/// A copy of the current entry's state, with the mode set.
 fn state_with(history: &History, is_lab: bool) -> Object {
     let state = Object::new();
-    if let Ok(present) = history.state() {
-        Object::assign(&state, present.unchecked_ref());
+    if let Ok(current) = history.state() {
+        Object::assign(&state, current.unchecked_ref());
     }
     let _ = Reflect::set(&state, &IS_LAB.into(), &is_lab.into());
     state
 }
 
-/// Notes in the present entry whose it is.
+/// Records the mode in the current entry.
 pub(crate) fn mark(is_lab: bool) {
     if let Some(history) = history() {
         let _ = history.replace_state(&state_with(&history, is_lab), "");
     }
 }
 
-/// Adds an entry with the same address.
+/// Adds an entry with the same URL and this mode.
 pub(crate) fn push(is_lab: bool) {
     if let Some(history) = history() {
         let _ = history.push_state(&state_with(&history, is_lab), "");

@@ -1,4 +1,4 @@
-//! Fetches the Chinese texts and the scenarios, through `public/start.js`.
+//! Downloads the library (the Chinese texts and the scenarios) through `public/start.js`.
 
 use std::cell::Cell;
 
@@ -22,14 +22,15 @@ pub(crate) fn is_there() -> bool {
     IS_THERE.get()
 }
 
-/// Keeps the content of `library.txt` for the life of the page or the worker.
+/// Unpacks the content of `library.txt`, once. It is leaked, because it is needed for the life of
+/// the page or the worker.
 pub(crate) fn provide(packed: String) {
     if !IS_THERE.replace(true) {
         unpack(packed.leak());
     }
 }
 
-/// Calls back with whether the library is there now. The page is not at rest until then.
+/// Downloads the library, and calls back with whether that worked. The page is busy until then.
 pub(crate) fn fetch(callback: impl FnOnce(bool) + 'static) {
     let busy = Busy::begin();
     when_settled(&load_library(), move |_| {

@@ -1,5 +1,6 @@
-//! What overlays need of the browser: gestures that open menus, the focus and its return, and boxes
-//! put where they were asked for.
+//! Browser calls for the menu and the palette: the gestures that open them, positioning them, and
+//! saving and restoring the focus. A *part* is a clickable element of the picture, named by its
+//! `data-target`.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -15,10 +16,10 @@ use web_sys::{PointerEvent, js_sys};
 use super::screen::{find, part_around, point_of};
 use super::{element, gloo_document};
 
-/// A gesture that opens something.
+/// A gesture that opens the menu or the palette.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Gesture {
-    /// A right click or a long press on a thing, at this point.
+    /// A right click or a long press on an entity, at this point.
     On(EntityRef, (i32, i32)),
     /// The Menu key, or Shift+F10.
     MenuKey,
@@ -26,40 +27,47 @@ pub(crate) enum Gesture {
     Palette,
 }
 
-/// Listens until it is dropped.
+/// The listeners for gestures. Dropping this removes them.
 pub(crate) struct Gestures {
     _listeners: Vec<EventListener>,
 }
 
-/// After how many milliseconds a press is a long one.
+/// A press that lasts this many milliseconds opens the menu.
 const LONG_PRESS_MS: u32 = 480;
-/// How far a finger may move meanwhile, in pixels.
+/// How far the finger may move during a long press, in pixels.
 const STILL: i32 = 10;
 
-/// Calls back for each gesture. A right click with Shift, or on nothing, is the browser's own.
+/// Calls back for each gesture, until the result is dropped.
 pub(crate) fn on_gesture(callback: impl Fn(Gesture) + 'static) -> Option<Gestures> {
     let document = gloo_document()?;
     let callback: Rc<dyn Fn(Gesture)> = Rc::new(callback);
-    let mut listeners = vec![on_keys(&document, callback.clone())];
-    let asked = callback.clone();
-    listeners.push(listen(&document, "contextmenu", move |event| {
-        let Some(mouse) = event.dyn_ref::<MouseEvent>().filter(|mouse| !mouse.shift_key()) else {
-            return;
-        };
-        if is_within(event, ".menu-box, .menu-veil") {
-            event.prevent_default();
-            return;
-        }
-        let at = (mouse.client_x(), mouse.client_y());
-        if let Some(thing) = thing_at(at) {
-            event.prevent_default();
-            asked(Gesture::On(thing, at));
-        }
-    }));
+    let mut listeners =
+        vec![on_keys(&document, callback.clone()), on_right_click(&document, callback.clone())];
     listeners.extend(on_long_press(&document, callback));
     Some(Gestures { _listeners: listeners })
 }
 
+/// Reports right clicks on entities. With Shift, or on anything else but the open menu, the browser
+/// shows its own context menu.
+fn on_right_click(document: &Document, callback: Rc<dyn Fn(Gesture)>) -> EventListener {
+    listen(document, "contextmenu", move |event| {
+        let Some(mouse) = event.dyn_ref::<MouseEvent>() else { return };
+        if mouse.shift_key() {
+            return;
+        }
+        if is_within(event, ".menu-box, .menu-veil") {
+            event.prevent_default();
+            return;
+        }
+        let point = (mouse.client_x(), mouse.client_y());
+        if let Some(entity) = thing_at(point) {
+            event.prevent_default();
+            callback(Gesture::On(entity, point));
+        }
+    })
+}
+
+/// Adds a listener that is allowed to prevent the event's default action.
 fn listen(
     document: &Document,
     name: &'static str,
@@ -69,6 +77,7 @@ fn listen(
     EventListener::new_with_options(document, name, options, callback)
 }
 
+/// Reports the keys that open the palette, and outside of fields those that open the menu.
 fn on_keys(document: &Document, callback: Rc<dyn Fn(Gesture)>) -> EventListener {
     listen(document, "keydown", move |event| {
         let Some(key) = event.dyn_ref::<KeyboardEvent>() else { return };
@@ -85,57 +94,69 @@ fn on_keys(document: &Document, callback: Rc<dyn Fn(Gesture)>) -> EventListener 
     })
 }
 
-/// A finger that rests on a thing; not every browser makes a context menu of it.
-fn on_long_press(document: &Document, callback: Rc<dyn Fn(Gesture)>) -> [EventListener; 5] {
-    let pressed: Rc<RefCell<Option<Timeout>>> = Rc::default();
-    let from = Rc::new(Cell::new((0, 0)));
-    // The finger that opened the menu must not choose what happens to lie under it.
-    let was_long = Rc::new(Cell::new(false));
-    let opened = was_long.clone();
-    let forget = |pressed: &Rc<RefCell<Option<Timeout>>>| {
-        let pressed = pressed.clone();
-        move |_: &web_sys::Event| drop(pressed.borrow_mut().take())
-    };
-    let (down, start) = (pressed.clone(), from.clone());
-    let on_down = listen(document, "pointerdown", move |event| {
-        let Some(pointer) = event.dyn_ref::<PointerEvent>() else { return };
-        let at = (pointer.client_x(), pointer.client_y());
-        start.set(at);
-        let thing = thing_at(at).filter(|_| pointer.pointer_type() == "touch");
-        opened.set(false);
-        let (callback, opened) = (callback.clone(), opened.clone());
-        let press = |thing| {
-            Timeout::new(LONG_PRESS_MS, move || {
-                opened.set(true);
-                callback(Gesture::On(thing, at));
-            })
-        };
-        *down.borrow_mut() = thing.map(press);
-    });
-    let moved = pressed.clone();
-    let on_move = listen(document, "pointermove", move |event| {
-        let Some(pointer) = event.dyn_ref::<PointerEvent>() else { return };
-        let (x, y) = from.get();
-        if STILL < (pointer.client_x() - x).abs() || STILL < (pointer.client_y() - y).abs() {
-            moved.borrow_mut().take();
-        }
-    });
-    [
-        on_down,
-        on_move,
-        listen(document, "pointerup", forget(&pressed)),
-        listen(document, "pointercancel", forget(&pressed)),
-        on_click_of(document, was_long),
-    ]
+/// The state that the listeners for a long press share.
+#[derive(Default)]
+struct LongPress {
+    /// Fires when the press has lasted long enough. Dropping it cancels the press.
+    timer: RefCell<Option<Timeout>>,
+    start: Cell<(i32, i32)>,
+    /// Whether the press has opened the menu, so that the click that ends it must be ignored.
+    has_opened_menu: Cell<bool>,
 }
 
-/// Holds back, before anybody hears of it, the click that a long press ends with, and the second
-/// one of a double click: the first has opened the menu that it hits.
-fn on_click_of(document: &Document, was_long: Rc<Cell<bool>>) -> EventListener {
+/// Reports a finger that rests on an entity. Not every browser fires `contextmenu` for that.
+fn on_long_press(document: &Document, callback: Rc<dyn Fn(Gesture)>) -> [EventListener; 5] {
+    let shared = Rc::new(LongPress::default());
+
+    // Touching an entity starts the timer.
+    let press = shared.clone();
+    let on_down = listen(document, "pointerdown", move |event| {
+        let Some(pointer) = event.dyn_ref::<PointerEvent>() else { return };
+        let point = (pointer.client_x(), pointer.client_y());
+        press.start.set(point);
+        press.has_opened_menu.set(false);
+        let entity = if pointer.pointer_type() == "touch" { thing_at(point) } else { None };
+        *press.timer.borrow_mut() = entity.map(|entity| {
+            // Weak, because `press` owns the timer.
+            let press = Rc::downgrade(&press);
+            let callback = callback.clone();
+            Timeout::new(LONG_PRESS_MS, move || {
+                if let Some(press) = press.upgrade() {
+                    press.has_opened_menu.set(true);
+                }
+                callback(Gesture::On(entity, point));
+            })
+        });
+    });
+
+    // Moving or lifting the finger cancels it.
+    let press = shared.clone();
+    let on_move = listen(document, "pointermove", move |event| {
+        let Some(pointer) = event.dyn_ref::<PointerEvent>() else { return };
+        let (x, y) = press.start.get();
+        if (pointer.client_x() - x).abs() > STILL || (pointer.client_y() - y).abs() > STILL {
+            press.timer.take();
+        }
+    });
+    let cancel_on = |event_name| {
+        let press = shared.clone();
+        listen(document, event_name, move |_| drop(press.timer.take()))
+    };
+    let on_up = cancel_on("pointerup");
+    let on_cancel = cancel_on("pointercancel");
+
+    [on_down, on_move, on_up, on_cancel, on_click_of(document, shared)]
+}
+
+/// Swallows two clicks that would choose an item of a menu that has just opened under the pointer:
+/// the one that ends a long press, and the second of a double click. It listens in the capture
+/// phase, so that no other listener sees them.
+fn on_click_of(document: &Document, press: Rc<LongPress>) -> EventListener {
     let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
     EventListener::new_with_options(document, "click", options, move |event| {
-        let clicks = event.dyn_ref::<MouseEvent>().map_or(0, |mouse| mouse.detail());
-        if was_long.take() || 1 < clicks && is_within(event, ".menu-box") {
+        let click_count = event.dyn_ref::<MouseEvent>().map_or(0, |mouse| mouse.detail());
+        let ends_long_press = press.has_opened_menu.take();
+        if ends_long_press || (click_count > 1 && is_within(event, ".menu-box")) {
             event.prevent_default();
             event.stop_propagation();
         }
@@ -150,7 +171,8 @@ fn is_within(event: &web_sys::Event, selector: &str) -> bool {
 /// The store, Region, peer, table or PD at a point of a picture.
 fn thing_at((x, y): (i32, i32)) -> Option<EntityRef> {
     let element = gloo_document()?.element_from_point(x as f32, y as f32)?;
-    match part_around(&element)?.0 {
+    let (target, _part) = part_around(&element)?;
+    match target {
         Target::Entity(entity) => Some(entity),
         Target::Switch(stores) if stores.len() == 1 => Some(EntityRef::Store(stores[0])),
         Target::Cache(store, _) | Target::Link(store) => Some(EntityRef::Store(store)),
@@ -158,116 +180,134 @@ fn thing_at((x, y): (i32, i32)) -> Option<EntityRef> {
     }
 }
 
-/// The distance between a menu and the point that was clicked, which keeps a mark there visible.
+/// The distance between a menu and the clicked point, so that what was clicked stays visible.
 const CLEARANCE_PX: i32 = 24;
+/// The least distance between a menu and the window's edges.
+const WINDOW_MARGIN_PX: i32 = 8;
 
-/// Puts a box beside a point, above a button or beside its entity, and within the window. Its
-/// style sheet has the last word: on a phone it lies at the bottom.
+/// Positions the popup element `id` inside the window, at the first of these that exists: beside
+/// `point`, above `button`, beside `entity` (without one, above the selection's menu button), or
+/// in the center. The stylesheet may override this: on a phone, the popup is at the bottom.
 pub(crate) fn place(
     id: &str,
-    thing: Option<EntityRef>,
-    at: Option<(i32, i32)>,
+    entity: Option<EntityRef>,
+    point: Option<(i32, i32)>,
     button: Option<&str>,
 ) {
     let (Some(element), Some(window)) = (element(id), web_sys::window()) else { return };
-    let Some(placed) = element.dyn_ref::<HtmlElement>() else { return };
-    let size = |value: Result<wasm_bindgen::JsValue, _>| {
+    let Some(popup) = element.dyn_ref::<HtmlElement>() else { return };
+    let pixels = |value: Result<wasm_bindgen::JsValue, _>| {
         value.ok().and_then(|value| value.as_f64()).unwrap_or_default() as i32
     };
-    let (width, height) = (size(window.inner_width()), size(window.inner_height()));
-    let (w, h) = (placed.offset_width(), placed.offset_height());
-    let middle = ((width - w) / 2, (height - h) / 2);
-    let clear = |at: i32, length: i32, room: i32| match at + CLEARANCE_PX + length + 8 <= room {
-        true => at + CLEARANCE_PX,
-        false => at - CLEARANCE_PX - length,
-    };
-    let beside = |(x, y)| (clear(x, w, width), clear(y, h, height));
-    let near = || match thing {
+    let window_width = pixels(window.inner_width());
+    let window_height = pixels(window.inner_height());
+    let (width, height) = (popup.offset_width(), popup.offset_height());
+
+    let beside =
+        |(x, y)| (start_beside(x, width, window_width), start_beside(y, height, window_height));
+    let near_entity = || match entity {
         Some(entity) => point_of(&Target::Entity(entity)).map(beside),
-        None => above("held-open", h),
+        None => above("held-open", height),
     };
-    let (x, y) = at.map(beside).or_else(|| above(button?, h)).or_else(near).unwrap_or(middle);
-    let x = x.min(width - w - 8).max(8);
-    let y = y.min(height - h - 8).max(8);
+    let centered = ((window_width - width) / 2, (window_height - height) / 2);
+    let (x, y) = point
+        .map(beside)
+        .or_else(|| above(button?, height))
+        .or_else(near_entity)
+        .unwrap_or(centered);
+
+    let x = x.min(window_width - width - WINDOW_MARGIN_PX).max(WINDOW_MARGIN_PX);
+    let y = y.min(window_height - height - WINDOW_MARGIN_PX).max(WINDOW_MARGIN_PX);
     for (name, value) in [("--x", x), ("--y", y)] {
-        let _ = placed.style().set_property(name, &format!("{value}px"));
+        let _ = popup.style().set_property(name, &format!("{value}px"));
     }
 }
 
-/// The point at which a box of this height ends just above a button.
-fn above(button: &str, height: i32) -> Option<(i32, i32)> {
-    let button = element(button)?.get_bounding_client_rect();
-    Some((button.x() as i32, button.y() as i32 - height - 6))
+/// Where a popup of `length` starts along one axis: after `point` if it fits, or else before it.
+fn start_beside(point: i32, length: i32, window_length: i32) -> i32 {
+    let after = point + CLEARANCE_PX;
+    let fits_after = after + length + WINDOW_MARGIN_PX <= window_length;
+    if fits_after { after } else { point - CLEARANCE_PX - length }
 }
 
-/// What had the focus. A picture reuses and replaces its elements, so a part of it is remembered by
-/// selectors: its own, then that of the picture's first part in case it is gone.
+/// The upper left corner of a popup of this height that ends just above the element `button_id`.
+fn above(button_id: &str, height: i32) -> Option<(i32, i32)> {
+    const GAP_PX: i32 = 6;
+    let button = element(button_id)?.get_bounding_client_rect();
+    Some((button.x() as i32, button.y() as i32 - height - GAP_PX))
+}
+
+/// The element that had the focus. The picture reuses and replaces its elements, so a part of it is
+/// remembered by selectors: its own, and that of the picture's first part in case it is gone.
 pub(crate) struct Focus {
     element: Option<Element>,
     part: Option<[String; 2]>,
 }
 
 impl Focus {
-    /// What has the focus now.
+    /// Saves the element that has the focus now, and its selectors if it is a part of the picture.
     pub(crate) fn now() -> Focus {
         let element = gloo_document().and_then(|document| document.active_element());
         let part = element.as_ref().and_then(|element| {
             let target = element.get_attribute("data-target")?;
-            let world = element.closest("[data-world]").ok()??.get_attribute("data-world")?;
-            let same = format!("[data-world='{world}'] [data-target='{target}']");
-            Some([same, ".picture-box [data-target]".to_owned()])
+            let cluster = element.closest("[data-world]").ok()??.get_attribute("data-world")?;
+            let same_part = format!("[data-world='{cluster}'] [data-target='{target}']");
+            Some([same_part, ".picture-box [data-target]".to_owned()])
         });
         Focus { element, part }
     }
 
-    /// The same, if it is a part of a picture.
+    /// Saves the current focus, if it is on a part of the picture.
     pub(crate) fn in_picture() -> Option<Focus> {
-        Some(Focus::now()).filter(|focus| focus.part.is_some())
+        let focus = Focus::now();
+        focus.part.is_some().then_some(focus)
     }
 
-    /// Gives it back.
+    /// Focuses the saved part or element again, if it is still in the document.
     pub(crate) fn restore(&self) {
         let part = self.part.iter().flatten().find_map(|selector| find(selector));
-        let element = part.or_else(|| self.element.clone()).filter(|it| it.is_connected());
-        // To focus an element again would scroll to it.
-        if let Some(element) = element.filter(|it| Some(it) != Focus::now().element.as_ref()) {
+        let Some(element) = part.or_else(|| self.element.clone()) else { return };
+        // Focusing an element that has the focus would scroll to it.
+        if element.is_connected() && Focus::now().element.as_ref() != Some(&element) {
             let _ = focusable(&element).focus();
         }
     }
 
-    /// Gives it back if a redraw has removed its element, or has reused that for another part. A
-    /// long redraw is done in several turns, and the reader may move the focus between them: within
-    /// the picture, to a menu, or to the page around this frame.
+    /// Restores the focus if a redraw has removed its element, or reused it for another part.
+    ///
+    /// A long redraw takes several turns of the event loop. If the visitor has meanwhile moved the
+    /// focus (within the picture, to a menu, or to the page around this frame), it stays there.
     pub(crate) fn keep(&self) {
-        if super::screen::is_framed()
-            && !gloo_document().is_some_and(|it| it.has_focus() == Ok(true))
-        {
+        let has_focus = || gloo_document().is_some_and(|document| document.has_focus() == Ok(true));
+        if super::screen::is_framed() && !has_focus() {
             return;
         }
-        let now = Focus::now();
-        if now.element == self.element || now.element.is_none_or(|it| it.tag_name() == "BODY") {
+        let focused = Focus::now().element;
+        let is_same_element = focused == self.element;
+        if is_same_element || focused.is_none_or(|element| element.tag_name() == "BODY") {
             self.restore();
         }
     }
 }
 
-/// An SVG element takes the focus as an HTML element does.
+/// Casts any element to one with `focus()`. SVG elements have that method, too.
 fn focusable(element: &Element) -> &HtmlElement {
     element.unchecked_ref()
 }
 
-/// Selects a part of what a field holds, given in bytes.
-pub(crate) fn select_part(id: &str, part: std::ops::Range<usize>) {
+/// Selects the byte range `range` of the text in the input field `id`.
+pub(crate) fn select_part(id: &str, range: std::ops::Range<usize>) {
     let Some(input) = element(id).and_then(|field| field.dyn_into::<HtmlInputElement>().ok())
     else {
         return;
     };
     let text = input.value();
-    let units = |at: usize| text.get(..at).map_or(0, |text| text.encode_utf16().count() as u32);
-    let _ = input.set_selection_range(units(part.start), units(part.end));
+    let utf16_offset =
+        |byte: usize| text.get(..byte).map_or(0, |text| text.encode_utf16().count() as u32);
+    let _ = input.set_selection_range(utf16_offset(range.start), utf16_offset(range.end));
 }
 
-/// Brings an element into view within what scrolls it.
+/// Scrolls the element `id` into view, by as little as possible.
 pub(crate) fn reveal(id: &str) {
     let Some(element) = element(id) else { return };
     // `block: nearest` moves nothing that is in view already.
@@ -280,7 +320,7 @@ pub(crate) fn reveal(id: &str) {
     }
 }
 
-/// Whether the machine calls its command key ⌘.
+/// Whether this is an Apple device, whose command key is ⌘.
 pub(crate) fn has_command_key() -> bool {
     let platform = web_sys::window().and_then(|window| window.navigator().platform().ok());
     platform.is_some_and(|name| name.starts_with("Mac") || name.starts_with("iP"))

@@ -1,8 +1,8 @@
-//! The signal that the page is at rest: no element of its document has `data-busy`.
+//! Tells browser tests when the page is at rest: then no element has the attribute `data-busy`.
 //!
 //! The app marks `#app` while a movement, a replay, a change of focus or a deferred panel is
 //! pending. A running clock alone does not count, or free play would never rest. The scripts mark
-//! elements of their own while they load the app or wait for it. Browser tests wait for that.
+//! elements of their own while they load the app or wait for it.
 
 use std::cell::Cell;
 
@@ -17,14 +17,15 @@ thread_local! {
     static PENDING: Cell<u32> = const { Cell::new(0) };
 }
 
-/// Keeps the page from being at rest until it is dropped.
+/// Marks the page as busy until it is dropped.
 pub(crate) struct Busy(());
 
 impl Busy {
+    /// Counts one more pending task, and sets `data-busy` if it is the first.
     pub(crate) fn begin() -> Busy {
-        let before = PENDING.replace(PENDING.get() + 1);
+        let already_pending = PENDING.replace(PENDING.get() + 1);
         // After a crash, nothing would remove the mark again.
-        if before == 0
+        if already_pending == 0
             && !crash::has_crashed()
             && let Some(app) = element("app")
         {

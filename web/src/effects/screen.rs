@@ -1,4 +1,5 @@
-//! The browser's side of the screen: the host page, sizes, visibility and the parts of the picture.
+//! Browser calls about the screen: the embedding page, sizes, visibility, and the picture's parts.
+//! A *part* is a clickable element of the picture, whose `data-target` says what it stands for.
 
 use gloo::events::EventListener;
 use view::picture::{Size, Target};
@@ -29,7 +30,7 @@ pub(super) fn find(selector: &str) -> Option<Element> {
     gloo_document()?.query_selector(selector).ok()?
 }
 
-/// The size of the scene's box, or `None` while it is not displayed.
+/// The size and font size of the scene's box, or `None` while it is not displayed.
 pub(crate) fn room() -> Option<Size> {
     let area = find(".picture-box").filter(|area| area.client_width() > 0)?;
     let style = web_sys::window()?.get_computed_style(&area).ok()??;
@@ -38,21 +39,28 @@ pub(crate) fn room() -> Option<Size> {
     Some(Size { width, height, font })
 }
 
-/// Reports the room for the clusters now and after each change, for the life of the page.
+/// Reports the size of the scene's box now and after each change, for the life of the page.
 pub(crate) fn watch_room(callback: impl Fn(Size) + 'static) {
-    let report = move || room().into_iter().for_each(&callback);
+    let report = move || {
+        if let Some(size) = room() {
+            callback(size);
+        }
+    };
     report();
+
     let report = Closure::<dyn Fn()>::new(report).into_js_value();
-    if let Ok(observer) = ResizeObserver::new(report.unchecked_ref()) {
-        find(".picture-box").inspect(|area| observer.observe(area));
+    if let Ok(observer) = ResizeObserver::new(report.unchecked_ref())
+        && let Some(area) = find(".picture-box")
+    {
+        observer.observe(&area);
     }
 }
 
-/// Reports whether the screen is within the top window, for the life of the page.
+/// Reports whenever the app enters or leaves the top window's viewport, for the life of the page.
 pub(crate) fn watch_sight(callback: impl Fn(bool) + 'static) {
     let report = Closure::<dyn Fn(js_sys::Array)>::new(move |entries: js_sys::Array| {
-        let newest = js_sys::Reflect::get(&entries.at(-1), &"isIntersecting".into());
-        callback(newest.is_ok_and(|value| value.is_truthy()));
+        let is_visible = js_sys::Reflect::get(&entries.at(-1), &"isIntersecting".into());
+        callback(is_visible.is_ok_and(|value| value.is_truthy()));
     });
     if let Some(app) = element("app") {
         IntersectionObserver::new(&report.into_js_value()).observe(&app);
@@ -65,30 +73,34 @@ pub(crate) fn on_return(callback: impl Fn() + 'static) -> Option<EventListener> 
     Some(EventListener::new(&window, "pageshow", move |_| callback()))
 }
 
+/// Whether the page is inside an `<iframe>`.
 pub(super) fn is_framed() -> bool {
-    web_sys::window().is_some_and(|window| window.parent().is_ok_and(|it| it != Some(window)))
+    let Some(window) = web_sys::window() else { return false };
+    window.parent().is_ok_and(|parent| parent != Some(window))
 }
 
-/// Posts a line to the embedding page. It holds only what the frame shows, so anyone may read it.
+/// Posts a line to the embedding page. Any origin may read it: it holds only what the frame shows.
 pub(crate) fn tell_parent(line: &str) {
     if let Some(parent) = web_sys::window().and_then(|window| window.parent().ok()?) {
         let _ = parent.post_message(&line.into(), "*");
     }
 }
 
-/// Reports each line that the embedding page posts.
+/// Reports each text that the embedding page posts. Messages from other windows are ignored.
 pub(crate) fn on_parent_line(callback: yew::Callback<String>) -> Option<EventListener> {
     let window = web_sys::window()?;
     let parent = JsValue::from(window.parent().ok()??);
     Some(EventListener::new(&window, "message", move |event| {
         let field = |name: &str| js_sys::Reflect::get(event, &name.into()).unwrap_or_default();
-        if let Some(line) = field("data").as_string().filter(|_| field("source") == parent) {
+        if field("source") == parent
+            && let Some(line) = field("data").as_string()
+        {
             callback.emit(line);
         }
     }))
 }
 
-/// Sets the room for the controls of a frame over a story.
+/// Sets how many pixels are reserved below the scene for the controls, in a frame over a story.
 pub(crate) fn set_bar_height(height: u32) {
     if let Some(root) = gloo_document().and_then(|document| document.document_element()) {
         let style = root.unchecked_ref::<HtmlElement>().style();
@@ -127,32 +139,34 @@ pub(crate) fn is_full_screen() -> bool {
 }
 
 pub(crate) fn toggle_full_screen() {
-    if let Some(document) = gloo_document().filter(|_| is_full_screen()) {
+    if is_full_screen()
+        && let Some(document) = gloo_document()
+    {
         document.exit_fullscreen();
     } else if let Some(app) = element("app") {
         let _ = app.request_fullscreen();
     }
 }
 
-/// The part of a picture that contains an element.
+/// The part that contains `element`: what it stands for, and its own element.
 pub(super) fn part_around(element: &Element) -> Option<(Target, Element)> {
     let part = element.closest("[data-target]").ok()??;
     Some((Target::parse(&part.get_attribute("data-target")?)?, part))
 }
 
-/// The part of a picture at which an event happened, and the point that stands for it.
+/// What the part that fired `event` stands for, and the part's center.
 pub(crate) fn part_of(event: &Event) -> Option<(Target, Point)> {
     let (target, part) = part_around(event.target()?.dyn_ref()?)?;
     Some((target, anchor(&part)))
 }
 
-/// The cluster of the part at which an event happened.
+/// The index of the cluster in whose picture `event` happened.
 pub(crate) fn cluster_of(event: &Event) -> Option<usize> {
     let panel = event.target()?.dyn_ref::<Element>()?.closest("[data-world]").ok()??;
     panel.get_attribute("data-world")?.parse().ok()
 }
 
-/// Where a part is shown: in the cluster that has the focus, or else in the first one.
+/// The center of the part for `target`, in the cluster that has the focus or else in the first.
 pub(super) fn point_of(target: &Target) -> Option<Point> {
     let selector = format!("[data-target='{target}']");
     let focused = find(&format!("[data-world]:focus-within {selector}"));
@@ -166,16 +180,19 @@ fn anchor(part: &Element) -> Point {
     ((area.x() + area.width() / 2.0) as i32, (area.y() + area.height() / 2.0) as i32)
 }
 
-/// Moves the focus to the next part of the pictures in a direction.
+/// Moves the focus to the part that comes next in `direction`, seen from the point `from`.
 pub(crate) fn walk(from: Point, direction: Point) {
     let mut parts = Vec::new();
-    element("worlds").inspect(|worlds| collect_parts(worlds, &mut parts));
+    if let Some(pictures) = element("worlds") {
+        collect_parts(&pictures, &mut parts);
+    }
     let points: Vec<Point> = parts.iter().map(anchor).collect();
     if let Some(next) = next_point(&points, from, direction) {
         let _ = parts[next].unchecked_ref::<HtmlElement>().focus();
     }
 }
 
+/// Appends all focusable parts below `parent` to `parts`, inner ones first.
 fn collect_parts(parent: &Element, parts: &mut Vec<Element>) {
     for child in std::iter::successors(parent.first_element_child(), Element::next_element_sibling)
     {
@@ -199,13 +216,15 @@ pub(crate) fn scroll_to_top() {
         root.set_scroll_top(0);
     }
     // In full screen, the app scrolls instead of the document.
-    element("app").inspect(|app| app.set_scroll_top(0));
+    if let Some(app) = element("app") {
+        app.set_scroll_top(0);
+    }
 }
 
-/// Returns the point of a part of a cluster's picture. That part gets the focus, unless another one
-/// has taken it over from the static picture.
-pub(crate) fn focus_part(target: &Target, world: usize) -> Option<Point> {
-    let part = find(&format!("[data-world='{world}'] [data-target='{target}']"))?;
+/// Focuses the part for `target` in a cluster's picture, and returns its center. If a part already
+/// has the focus (taken over from the static picture), the focus stays there.
+pub(crate) fn focus_part(target: &Target, cluster: usize) -> Option<Point> {
+    let part = find(&format!("[data-world='{cluster}'] [data-target='{target}']"))?;
     if super::Focus::in_picture().is_none() {
         let _ = part.unchecked_ref::<HtmlElement>().focus();
     }

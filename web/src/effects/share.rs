@@ -1,4 +1,5 @@
-//! The clipboard, files and the address. Whatever is made is made here: nothing is sent anywhere.
+//! Browser calls for sharing: the URL, the clipboard, downloads, reading files, and dialogs. Files
+//! are made and read in the browser; nothing is uploaded.
 
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
@@ -15,21 +16,21 @@ use super::{element, when_settled};
 use crate::model::file::{FileProblem, FileText, LARGEST_FILE};
 use crate::model::share::Address;
 
-/// The page's address.
+/// The page's URL, split into the page itself, the query (with `?`) and the fragment (without `#`).
 pub(crate) fn address() -> Address {
     let Some(location) = web_sys::window().map(|window| window.location()) else {
         return Address::default();
     };
-    let part = |part: Result<String, JsValue>| part.unwrap_or_default();
-    let fragment = part(location.hash());
+    let or_empty = |part: Result<String, JsValue>| part.unwrap_or_default();
+    let fragment = or_empty(location.hash());
     Address {
-        page: part(location.origin()) + &part(location.pathname()),
-        query: part(location.search()),
+        page: or_empty(location.origin()) + &or_empty(location.pathname()),
+        query: or_empty(location.search()),
         fragment: fragment.strip_prefix('#').unwrap_or_default().to_owned(),
     }
 }
 
-/// Puts an address into the address bar; the page stays.
+/// Replaces the URL in the address bar, without loading it or adding a history entry.
 pub(crate) fn set_address(address: &str) {
     let history = web_sys::window().and_then(|window| window.history().ok());
     if let Some(history) = history {
@@ -44,17 +45,18 @@ pub(crate) fn on_fragment(callback: impl Fn(Address) + 'static) -> Option<EventL
     Some(EventListener::new(&window, "hashchange", move |_| callback(address())))
 }
 
-/// Copies a text, then calls back with whether it could be copied. If not, the field of the link is
-/// selected.
+/// Copies `text`, then calls back with whether that worked. If not, selects the link's field, so
+/// that the visitor can copy it by hand.
 pub(crate) fn copy(text: &str, callback: impl Fn(bool) + 'static) {
-    // Only over a safe connection is there a clipboard at all.
+    // The clipboard exists only in a secure context, such as HTTPS.
     let clipboard = web_sys::window().map(|window| window.navigator().clipboard());
     let Some(clipboard) = clipboard.filter(|clipboard| !clipboard.is_undefined()) else {
         select_link();
         return callback(false);
     };
-    when_settled(&clipboard.write_text(text), move |failed| {
-        let copied = failed.is_undefined();
+    // The promise resolves with `undefined`, or is rejected with an error.
+    when_settled(&clipboard.write_text(text), move |result| {
+        let copied = result.is_undefined();
         if !copied {
             select_link();
         }
@@ -63,65 +65,73 @@ pub(crate) fn copy(text: &str, callback: impl Fn(bool) + 'static) {
 }
 
 fn select_link() {
-    if let Some(field) = element("share-link").and_then(|f| f.dyn_into::<HtmlInputElement>().ok()) {
+    let field = element("share-link").and_then(|field| field.dyn_into::<HtmlInputElement>().ok());
+    if let Some(field) = field {
         field.select();
     }
 }
 
-/// Has the browser save a text under a name.
-pub(crate) fn save(name: &str, kind: &str, text: &str) {
+/// Offers `text` as a download with the file name `name`.
+pub(crate) fn save(name: &str, media_type: &str, text: &str) {
     let options = BlobPropertyBag::new();
-    options.set_type(kind);
+    options.set_type(media_type);
     let parts = Array::of1(&JsValue::from_str(text));
     if let Ok(blob) = Blob::new_with_str_sequence_and_options(&parts, &options) {
         save_blob(name, &blob);
     }
 }
 
-/// Has the browser save what a blob holds.
+/// Offers a blob as a download, by clicking a temporary link to it.
 pub(super) fn save_blob(name: &str, blob: &Blob) {
     let Ok(url) = Url::create_object_url_with_blob(blob) else { return };
     let document = web_sys::window().and_then(|window| window.document());
     let anchor = document.and_then(|document| document.create_element("a").ok());
-    if let Some(anchor) = anchor.and_then(|a| a.dyn_into::<HtmlAnchorElement>().ok()) {
+    if let Some(anchor) = anchor.and_then(|anchor| anchor.dyn_into::<HtmlAnchorElement>().ok()) {
         anchor.set_href(&url);
         anchor.set_download(name);
         anchor.click();
     }
-    // The download has begun, or a moment later it will have.
-    Timeout::new(10_000, move || drop(Url::revoke_object_url(&url))).forget();
+
+    // The download may begin a moment after the click, so the URL is released later.
+    const REVOKE_AFTER_MS: u32 = 10_000;
+    Timeout::new(REVOKE_AFTER_MS, move || drop(Url::revoke_object_url(&url))).forget();
 }
 
-/// How many pixels of the file there are to one of the picture, along an edge.
+/// The PNG's width and height relative to the SVG picture's.
 const PNG_SCALE: f64 = 1.5;
 
-/// Draws a picture of lines and has the browser save its pixels.
+/// Renders an SVG picture, and offers it as a PNG download with the file name `name`.
 pub(crate) fn save_png(name: &str, svg: &str) {
     let Ok(image) = HtmlImageElement::new() else { return };
-    let (name, drawn) = (name.to_owned(), image.clone());
-    let draw = Closure::once_into_js(move || {
-        let document = web_sys::window().and_then(|window| window.document());
-        let canvas = document.and_then(|document| document.create_element("canvas").ok());
-        let canvas = canvas.and_then(|canvas| canvas.dyn_into::<HtmlCanvasElement>().ok());
-        let Some(canvas) = canvas else { return };
-        let (width, height) = (f64::from(drawn.width()), f64::from(drawn.height()));
-        canvas.set_width((width * PNG_SCALE) as u32);
-        canvas.set_height((height * PNG_SCALE) as u32);
-        let context = canvas.get_context("2d").ok().flatten();
-        let context = context.and_then(|it| it.dyn_into::<CanvasRenderingContext2d>().ok());
-        let Some(context) = context else { return };
-        let _ = context.scale(PNG_SCALE, PNG_SCALE);
-        let _ = context.draw_image_with_html_image_element(&drawn, 0.0, 0.0);
-        let save = Closure::once_into_js(move |blob: JsValue| {
+    let name = name.to_owned();
+    let loaded_image = image.clone();
+    // The browser loads the image, and then encodes the canvas, both asynchronously.
+    let on_load = Closure::once_into_js(move || {
+        let Some(canvas) = draw_on_canvas(&loaded_image) else { return };
+        let on_encoded = Closure::once_into_js(move |blob: JsValue| {
             if let Ok(blob) = blob.dyn_into::<Blob>() {
                 save_blob(&name, &blob);
             }
         });
-        let _ = canvas.to_blob(save.unchecked_ref());
+        let _ = canvas.to_blob(on_encoded.unchecked_ref());
     });
-    image.set_onload(Some(draw.unchecked_ref()));
-    let text = String::from(js_sys::encode_uri_component(svg));
-    image.set_src(&format!("data:image/svg+xml;charset=utf-8,{text}"));
+    image.set_onload(Some(on_load.unchecked_ref()));
+
+    let encoded = String::from(js_sys::encode_uri_component(svg));
+    image.set_src(&format!("data:image/svg+xml;charset=utf-8,{encoded}"));
+}
+
+/// Draws a loaded image on a new canvas, enlarged by `PNG_SCALE`.
+fn draw_on_canvas(image: &HtmlImageElement) -> Option<HtmlCanvasElement> {
+    let document = web_sys::window()?.document()?;
+    let canvas: HtmlCanvasElement = document.create_element("canvas").ok()?.dyn_into().ok()?;
+    canvas.set_width((f64::from(image.width()) * PNG_SCALE) as u32);
+    canvas.set_height((f64::from(image.height()) * PNG_SCALE) as u32);
+
+    let context: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.dyn_into().ok()?;
+    let _ = context.scale(PNG_SCALE, PNG_SCALE);
+    let _ = context.draw_image_with_html_image_element(image, 0.0, 0.0);
+    Some(canvas)
 }
 
 /// Reads the files that were chosen in a field, and calls back with the name and the text of each.
@@ -129,20 +139,28 @@ pub(crate) fn read_files(event: &Event, callback: impl Fn(String, FileText) + Cl
     let input = event.target().and_then(|target| target.dyn_into::<HtmlInputElement>().ok());
     let Some(input) = input else { return };
     let Some(files) = input.files() else { return };
-    (0..files.length()).filter_map(|at| files.get(at)).for_each(|it| read(&it, callback.clone()));
-    // The same file may be chosen again.
+    for file in (0..files.length()).filter_map(|index| files.get(index)) {
+        read(&file, callback.clone());
+    }
+    // Clear the field, or choosing the same file again would fire no event.
     input.set_value("");
 }
 
+/// Reads a file, and calls back with its shortened name and its text, or why it cannot be read.
 fn read(file: &web_sys::File, callback: impl Fn(String, FileText) + 'static) {
-    let name: String = file.name().chars().take(80).collect();
-    if (LARGEST_FILE as f64) < file.size() {
+    const MAX_NAME_CHARS: usize = 80;
+    let name: String = file.name().chars().take(MAX_NAME_CHARS).collect();
+    if file.size() > LARGEST_FILE as f64 {
         return callback(name, Err(FileProblem::TooLarge));
     }
-    when_settled(&file.array_buffer(), move |bytes| {
-        let bytes = bytes.dyn_ref::<ArrayBuffer>().ok_or(FileProblem::NotRead);
-        let text = |bytes: &ArrayBuffer| decode(&Uint8Array::new(bytes));
-        callback(name, bytes.and_then(|it| text(it).map_err(|_| FileProblem::UnknownEncoding)));
+    when_settled(&file.array_buffer(), move |result| {
+        let text = match result.dyn_ref::<ArrayBuffer>() {
+            Some(bytes) => {
+                decode(&Uint8Array::new(bytes)).map_err(|_| FileProblem::UnknownEncoding)
+            }
+            None => Err(FileProblem::NotRead),
+        };
+        callback(name, text);
     });
 }
 
@@ -157,14 +175,15 @@ extern "C" {
     fn decode(this: &TextDecoder, bytes: &Uint8Array) -> Result<String, JsValue>;
 }
 
-/// A file as text. The browser has the tables that the program takes from a library.
+/// Decodes a file in its detected encoding, and fails on invalid bytes. The browser's decoder is
+/// used so that the download needs no encoding tables.
 fn decode(bytes: &Uint8Array) -> Result<String, JsValue> {
     let options = Object::new();
     Reflect::set(&options, &"fatal".into(), &JsValue::TRUE)?;
     TextDecoder::new(Encoding::of(&bytes.to_vec()).label(), &options)?.decode(bytes)
 }
 
-/// What a field of several lines holds.
+/// The value of the `<textarea>` that fired `event`.
 pub(crate) fn text_of(event: &Event) -> String {
     let target = event.target().and_then(|target| target.dyn_into::<HtmlTextAreaElement>().ok());
     target.map(|area| area.value()).unwrap_or_default()
@@ -174,14 +193,13 @@ fn dialog(id: &str) -> Option<HtmlDialogElement> {
     element(id)?.dyn_into().ok()
 }
 
-/// Shows a dialog over the page. What has the focus gets it back when the dialog is closed.
+/// Opens the modal dialog `id`. The focused element gets the focus back when the dialog closes.
 pub(crate) fn show_dialog(id: &str) {
     if let Some(dialog) = dialog(id).filter(|dialog| !dialog.open()) {
         let _ = dialog.show_modal();
     }
 }
 
-/// Closes a dialog.
 pub(crate) fn close_dialog(id: &str) {
     if let Some(dialog) = dialog(id) {
         dialog.close();

@@ -1,10 +1,10 @@
-//! The browser's storage areas, and the preferences in them.
+//! `localStorage` and `sessionStorage`, and the preferences stored in them.
 
 use gloo::events::{EventListener, EventListenerOptions};
 
 use crate::model::storage::Area;
 
-/// Another page of the site leaves a file to open under this key; `plan.js` does.
+/// The key under which another page of the site (`plan.js`) passes a file to open.
 const GIVEN: &str = "regionscope.open";
 
 /// A storage area; `None` where the browser denies it.
@@ -57,24 +57,26 @@ pub(crate) fn on_change(callback: impl Fn() + 'static) -> Option<EventListener> 
     Some(EventListener::new(&window, "storage", move |_| callback()))
 }
 
-/// Has the browser ask before the page is left, until the result is dropped.
+/// Makes the browser ask for confirmation before the page is left, until the result is dropped.
 pub(crate) fn ask_before_leaving() -> Option<EventListener> {
-    let (window, options) = (web_sys::window()?, EventListenerOptions::enable_prevent_default());
+    let window = web_sys::window()?;
+    let options = EventListenerOptions::enable_prevent_default();
     let ask = |event: &web_sys::Event| event.prevent_default();
     Some(EventListener::new_with_options(&window, "beforeunload", options, ask))
 }
 
-/// Takes the scenario file that another page of the site gave to this tab.
+/// Removes and returns the scenario file that another page of the site has passed to this tab.
 pub(crate) fn given_file() -> Option<String> {
-    tab().get(GIVEN).inspect(|_| tab().remove(GIVEN))
+    let file = tab().get(GIVEN)?;
+    tab().remove(GIVEN);
+    Some(file)
 }
 
-/// Remembers a preference, if the browser allows it.
+/// Stores a preference for later visits, if the browser allows it.
 pub(crate) fn remember(name: &str, value: &str) {
     shared().set(&format!("regionscope.{name}"), value);
 }
 
-/// A remembered preference.
 pub(crate) fn remembered(name: &str) -> Option<String> {
     shared().get(&format!("regionscope.{name}"))
 }

@@ -1,4 +1,7 @@
-//! The pages at `course/`: which one the address names, and the learner's progress.
+//! The pages at `course/`: the overview, lessons, on-call drills, and the trainer's and the
+//! author's pages. [`Classroom`] holds the open [`CoursePage`], the learners' progress, and the
+//! *own* lessons and courses, which a trainer has written. A *handout* is an own lesson or course
+//! as a file or link. Start at [`Classroom::open`], which opens the page that an address names.
 
 pub(crate) mod answers;
 pub(crate) mod checklist;
@@ -31,7 +34,7 @@ use trainer::{Trainer, TrainerMsg};
 /// The ID of the heading above the own lessons and courses.
 pub(crate) const SHELF_HEADING: &str = "own-title";
 
-/// A message of the course's pages. Own lessons and courses are given by their IDs on the shelf.
+/// A message of the course's pages.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum ClassroomMsg {
     Lesson(LessonMsg),
@@ -39,13 +42,17 @@ pub(crate) enum ClassroomMsg {
     Trainer(TrainerMsg),
     Editor(EditorMsg),
     Progress(ProgressMsg),
-    /// Take the lesson or course in a file.
+    /// Import the own lesson or course in a file, and open it.
     OpenFile(FileText),
+    /// Download the own lesson or course with this ID.
     Download(String),
+    /// Remove the own lesson or course with this ID.
     Remove(String),
+    /// Undo the last removal.
     Restore,
     /// Another tab or a later page may have changed the storage.
     Refresh,
+    /// Copy this text to the clipboard.
     Copy(String),
 }
 
@@ -63,22 +70,23 @@ pub(crate) enum Page {
 
 /// The change of the shown run that a newly opened page of the course needs.
 pub(super) enum PageRequest {
-    /// Nothing.
+    /// The run is left alone.
     Show(Update),
-    /// Stop it, before these effects.
+    /// Pause the run, and then carry out these effects.
     Pause(Vec<Effect>),
     Lesson(Box<Assignment>),
     Drill(Box<Drill>),
 }
 
-/// The key under which a tab keeps the query of its page and, on a second line, who works there.
+/// A key of `sessionStorage`. Its value is the page's query and, on a second line, the learner.
 pub(crate) const TAB_LEARNER: &str = "regionscope.tab-learner";
 
 /// The values that the pages read from the browser when they open.
 #[derive(Default)]
 pub(crate) struct Memory {
+    /// The help that was taken in the last exercise: see `ExerciseState::persist_help`.
     pub(crate) help: String,
-    /// The content of [`TAB_LEARNER`].
+    /// The value of [`TAB_LEARNER_KEY`].
     pub(crate) learner: Option<String>,
     /// The trainer's answers from before a reload.
     pub(crate) answers: Answers,
@@ -96,6 +104,7 @@ pub(crate) struct Classroom {
     pub(crate) is_own_course: bool,
     pub(crate) learners: Learners,
     pub(crate) shelf: Shelf,
+    /// The question that the learner has to answer before the progress is changed.
     pub(crate) question: Option<Question>,
     pub(crate) memory: Memory,
     /// The content of the name's field.
@@ -110,17 +119,19 @@ pub(crate) struct Classroom {
 }
 
 impl Classroom {
+    /// Whether the address is a trainer's link for a class, which asks each learner for a name.
     pub(crate) fn is_handed_out(&self) -> bool {
         self.parameter("class").is_some()
     }
 
+    /// The value of a parameter in the address's query. It is empty if the parameter has no `=`.
     fn parameter(&self, name: &str) -> Option<&str> {
         let parts = self.address.query.split(['?', '&']);
         let mut pairs = parts.map(|part| part.split_once('=').unwrap_or((part, "")));
-        // A chat may take the full stop of a sentence for part of the link.
-        let is_mark = |c: char| !c.is_ascii_alphanumeric();
-        let (_, value) = pairs.find(|(key, _)| key.trim_end_matches(is_mark) == name)?;
-        Some(value.trim_end_matches(is_mark))
+        // A chat program may take the full stop of a sentence for part of the link.
+        let is_punctuation = |c: char| !c.is_ascii_alphanumeric();
+        let (_, value) = pairs.find(|(key, _)| key.trim_end_matches(is_punctuation) == name)?;
+        Some(value.trim_end_matches(is_punctuation))
     }
 
     /// The address of a lesson of the open course, or else of its overview.
@@ -132,12 +143,14 @@ impl Classroom {
         self.href_with(Some("page=cards".to_owned()))
     }
 
-    /// An address within the open course. An own course has to be named in each.
+    /// An address within the open course, with one optional query `parameter`. For an own course,
+    /// the address also carries the course's ID or link, because the site does not have it.
     fn href_with(&self, parameter: Option<String>) -> String {
-        let mut query = Vec::from_iter(parameter);
         if !self.is_own_course {
-            return query.pop().map_or_else(|| "index.html".into(), |query| format!("?{query}"));
+            return parameter.map_or_else(|| "index.html".into(), |query| format!("?{query}"));
         }
+
+        let mut query: Vec<String> = parameter.into_iter().collect();
         if self.is_handed_out() {
             query.push("class".into());
         }
@@ -148,19 +161,20 @@ impl Classroom {
         }
     }
 
-    /// Goes on as the learner who was last selected in any tab.
+    /// Continues as the learner who was last selected in any tab.
     pub(crate) fn read_learner(&mut self, shared: &impl Area) {
         self.learners.open(shared);
         self.name = self.learners.name().to_owned();
     }
 
-    /// Carries out one of the effects that store or read the course's state.
+    /// Carries out one of the effects that store or read the course's state. `shared` is
+    /// `localStorage`, and `tab` is `sessionStorage`.
     pub(crate) fn keep<A: Area>(
         &mut self,
         effect: &Effect,
         shared: &A,
         tab: &A,
-        ms: u64,
+        unix_ms: u64,
     ) -> Update {
         let mut update = Update::redraw();
         match (effect, &mut self.page) {
@@ -171,8 +185,9 @@ impl Classroom {
             (Effect::ReadLearner, _) => self.read_learner(shared),
             (Effect::KeepAnswers, Some(Page::Trainer(trainer))) => trainer.answers.store(tab),
             (Effect::KeepOwn, page) => {
-                self.shelf.sync(shared, ms);
-                // Unlike the editor, this page has no text that the change would pull away.
+                self.shelf.sync(shared, unix_ms);
+                // The trainer's page takes over another tab's change to the open item. The editor
+                // does not, since that would replace the text while the author types.
                 if let Some(Page::Trainer(trainer)) = page
                     && self.shelf.read_open(shared)
                 {
@@ -185,35 +200,38 @@ impl Classroom {
         update
     }
 
-    /// Puts the ID of what the page edits into the address, so that a reload goes on with it.
+    /// Returns the effect that puts the ID of the edited lesson or course into the address, so that
+    /// a reload continues with it. `None` if the item is not stored, or the address has it already.
     fn name_open_item(&mut self) -> Option<Effect> {
         let query = format!("?page={}&own={}", self.parameter("page")?, self.shelf.stored_open()?);
         if query == self.address.query && self.address.fragment.is_empty() {
             return None;
         }
-        (self.address.query, self.address.fragment) = (query.clone(), String::new());
+        self.address.query.clone_from(&query);
+        self.address.fragment = String::new();
         Some(Effect::SetAddress(query))
     }
 
     /// Whether leaving the page would lose a lesson, a course or collected answers.
     pub(crate) fn has_unsaved_work(&self) -> bool {
-        let has_answers = matches!(&self.page, Some(Page::Trainer(it)) if it.answers.is_unsaved);
+        let has_answers =
+            matches!(&self.page, Some(Page::Trainer(trainer)) if trainer.answers.is_unsaved);
         has_answers || self.shelf.unsaved().next().is_some()
     }
 
     pub(crate) fn sitting(&self) -> Option<&Sitting> {
-        if let Some(Page::Lesson(sitting)) = &self.page { Some(sitting) } else { None }
+        if let Some(Page::Lesson(lesson)) = &self.page { Some(lesson) } else { None }
     }
 
     pub(super) fn sitting_mut(&mut self) -> Option<&mut Sitting> {
-        if let Some(Page::Lesson(sitting)) = &mut self.page { Some(sitting) } else { None }
+        if let Some(Page::Lesson(lesson)) = &mut self.page { Some(lesson) } else { None }
     }
 
     pub(crate) fn on_call(&self) -> Option<&OnCall> {
-        if let Some(Page::Drill(on_call)) = &self.page { Some(on_call) } else { None }
+        if let Some(Page::Drill(drill)) = &self.page { Some(drill) } else { None }
     }
 
-    /// Reads again what the open page shows of the storage.
+    /// Returns the effects that read browser storage again, if the open page shows any of it.
     pub(super) fn refresh(&self) -> Update {
         let effects = match self.page {
             // The overview's links open as the last selected learner, so it shows that one.
@@ -226,11 +244,11 @@ impl Classroom {
         Update { redraw: true, effects }
     }
 
-    /// Puts a trainer's file on the shelf. Returns the trainer's link to it on this `page`.
+    /// Adds a trainer's file to the own lessons. Returns the class link to it, on this `page`.
     pub(super) fn take_file(&mut self, text: FileText, page: &str) -> Result<Address, Text> {
         let handout = Handout::read(&text?)?;
         let id = self.shelf.add(handout.file());
-        // The link also works where the browser stores nothing.
+        // A link with the content is preferred to the ID: it also works without browser storage.
         let (query, fragment) = match handout.link() {
             Ok(link) => ("?class".to_owned(), link),
             Err(_) => (format!("?class&own={id}"), String::new()),
@@ -239,51 +257,58 @@ impl Classroom {
         Ok(Address { page: page.to_owned(), query, fragment })
     }
 
-    /// Opens the page that an address names, or else the overview with the reason. The editor
-    /// resets `copied`.
+    /// Opens the page that an address names. If that fails, opens the overview with the error.
+    /// `copied` is the result of the last copy to the clipboard, which the editor resets.
     pub(super) fn open(
         &mut self,
         address: Address,
         copied: &mut Option<bool>,
         lang: Lang,
     ) -> PageRequest {
-        // A lesson that is loaded again stays with its learner, whoever another tab has selected.
-        if let Some((query, name)) =
-            self.memory.learner.take().as_ref().and_then(|it| it.split_once('\n'))
-            && query == address.query
-            && query.contains("lesson=")
-            && !name.is_empty()
-        {
-            self.learners.continue_as(name);
-            self.name = name.to_owned();
-        }
-        (self.address, self.parts, self.is_own_course) = (address, course::parts(), false);
-        self.open_named_page(copied, lang).unwrap_or_else(|why| {
-            (self.page, self.problem) = (Some(Page::Overview), Some(why));
+        self.restore_tab_learner(&address.query);
+        self.address = address;
+        self.parts = course::parts();
+        self.is_own_course = false;
+
+        self.open_named_page(copied, lang).unwrap_or_else(|error| {
+            self.page = Some(Page::Overview);
+            self.problem = Some(error);
             PageRequest::Pause(Vec::new())
         })
     }
 
+    /// If `query` reloads this tab's lesson, continues as its learner, even if another tab has
+    /// selected somebody else since.
+    fn restore_tab_learner(&mut self, query: &str) {
+        let Some(stored) = self.memory.learner.take() else { return };
+        let Some((stored_query, name)) = stored.split_once('\n') else { return };
+        if stored_query == query && query.contains("lesson=") && !name.is_empty() {
+            self.learners.continue_as(name);
+            self.name = name.to_owned();
+        }
+    }
+
+    /// Opens the page that the address's query and fragment name.
     fn open_named_page(
         &mut self,
         copied: &mut Option<bool>,
         lang: Lang,
     ) -> Result<PageRequest, Text> {
-        let link = Some(self.address.fragment.clone()).filter(|it| Saved::is_link(it));
-        let [page, lesson, own] =
+        let fragment = &self.address.fragment;
+        let link = Saved::is_link(fragment).then(|| fragment.clone());
+        let [page, lesson_key, own_id] =
             ["page", "lesson", "own"].map(|name| self.parameter(name).map(str::to_owned));
-        let mut forms = ["ticket", "drill"].into_iter();
-        let drill = forms.find_map(|form| Some((form, self.parameter(form)?.to_owned())));
         match page.as_deref() {
-            Some("trainer") => return Ok(PageRequest::Show(self.open_trainer(link, own))),
+            Some("trainer") => return Ok(PageRequest::Show(self.open_trainer(link, own_id))),
             Some("write") => {
-                return Ok(PageRequest::Show(self.open_editor(link, own, copied, lang)));
+                return Ok(PageRequest::Show(self.open_editor(link, own_id, copied, lang)));
             }
             Some("cards") | None => {}
             Some(page) => return Err(unknown(page)),
         }
-        // A damaged link is reported before the learner is asked for anything.
-        let handout = match (link, own) {
+
+        // A damaged link is reported before the learner is asked for a name.
+        let handout = match (link, own_id) {
             (Some(link), _) => Some(Handout::read(&link)?),
             (None, Some(id)) => Some(self.shelf.handout(&id)?),
             (None, None) => None,
@@ -292,30 +317,37 @@ impl Classroom {
             self.page = Some(Page::Name);
             return Ok(PageRequest::Show(Update::redraw()));
         }
-        if page.is_some() {
+
+        if page.as_deref() == Some("cards") {
             return Ok(self.open_cards(handout));
         }
-        match (handout, lesson, drill) {
-            (Some(Handout::Course(course)), lesson, _) => self.open_course(&course, lesson),
-            (Some(Handout::Lesson(lesson)), ..) => self.open_lesson(&lesson, None),
-            (None, Some(id), _) => match Lesson::built_in(&id) {
+        match (handout, lesson_key) {
+            (Some(Handout::Course(course)), key) => self.open_course(&course, key),
+            (Some(Handout::Lesson(lesson)), _) => self.open_lesson(&lesson, None),
+            (None, Some(id)) => match Lesson::built_in(&id) {
                 Some(lesson) if !course::drill::is_drill(&id) => {
                     self.open_lesson(&lesson, Some(id))
                 }
                 Some(_) | None => Err(unknown(&id)),
             },
-            (None, None, Some((form, seed))) => {
-                let drill = Number::parse(form, &seed).and_then(Drill::new);
-                Ok(PageRequest::Drill(Box::new(drill.ok_or_else(|| unknown(&seed))?)))
-            }
-            (None, None, None) => {
-                self.page = Some(Page::Overview);
-                Ok(PageRequest::Show(Update::redraw()))
-            }
+            (None, None) => self.open_drill_or_overview(),
         }
     }
 
-    /// Opens the cards of an own course or lesson, or else those of the built-in course.
+    /// Opens the drill that the address names with `ticket=` or `drill=`, or else the overview.
+    fn open_drill_or_overview(&mut self) -> Result<PageRequest, Text> {
+        for name in ["ticket", "drill"] {
+            if let Some(value) = self.parameter(name) {
+                let drill = Number::parse(name, value).and_then(Drill::new);
+                return Ok(PageRequest::Drill(Box::new(drill.ok_or_else(|| unknown(value))?)));
+            }
+        }
+        self.page = Some(Page::Overview);
+        Ok(PageRequest::Show(Update::redraw()))
+    }
+
+    /// Opens the cards, which list each lesson's real commands: those of an own course or lesson,
+    /// or else those of the built-in course.
     fn open_cards(&mut self, handout: Option<Handout>) -> PageRequest {
         self.is_own_course = handout.is_some();
         let lessons = match handout {
@@ -326,22 +358,27 @@ impl Classroom {
                 entries.filter_map(|entry| Lesson::built_in(&entry.id)).collect()
             }
         };
-        let scenarios = lessons.iter().filter_map(|it| it.for_learner(self.learners.name()).ok());
-        self.page = Some(Page::Cards(scenarios.map(|it| course::Card::of(&it)).collect()));
+
+        let scenarios =
+            lessons.iter().filter_map(|lesson| lesson.for_learner(self.learners.name()).ok());
+        self.page =
+            Some(Page::Cards(scenarios.map(|scenario| course::Card::of(&scenario)).collect()));
         PageRequest::Pause(Vec::new())
     }
 
     /// Opens the lesson of this key in an own course, or else the course's overview.
     fn open_course(&mut self, course: &Course, key: Option<String>) -> Result<PageRequest, Text> {
-        (self.parts, self.is_own_course) = (vec![course.part()], true);
+        self.parts = vec![course.part()];
+        self.is_own_course = true;
         let carried = course.carry_over(self.learners.progress());
         if !carried.is_empty() {
             self.learners.note(|progress| progress.merge(carried));
         }
+
         let Some(key) = key else {
             self.page = Some(Page::Overview);
             let mut effects = Vec::new();
-            // The header leads to the built-in course, which then lists this one.
+            // The header links to the built-in course. Store this one, so that it is listed there.
             if self.is_handed_out() {
                 self.shelf.add(course.to_string());
                 effects.push(Effect::KeepOwn);
@@ -352,6 +389,7 @@ impl Classroom {
         self.open_lesson(lesson, Some(lesson.key()))
     }
 
+    /// Requests a lesson in the current learner's variant. Its progress is stored under `key`.
     fn open_lesson(&self, lesson: &Lesson, key: Option<String>) -> Result<PageRequest, Text> {
         let scenario = lesson.for_learner(self.learners.name());
         let scenario = scenario.map_err(|error| Text::of(|lang| error.problem.text(lang)))?;
@@ -377,8 +415,9 @@ impl Classroom {
     }
 }
 
-/// Says that an address names something that the course does not have.
+/// The error for an address that names something that the course does not have.
 fn unknown(name: &str) -> Text {
-    let name: String = name.chars().take(60).collect();
+    const MAX_NAME_CHARS: usize = 60;
+    let name: String = name.chars().take(MAX_NAME_CHARS).collect();
     Text::of(|lang| text!(lang, "overview-unknown", name))
 }

@@ -1,6 +1,7 @@
-//! How fast time passes: speeds, and the skipping of quiet stretches.
+//! Converts wall-clock time into simulated time: the speeds, and the speeding up of quiet
+//! stretches, in which no notable event happens.
 
-/// A speed: simulated milliseconds for each of the watcher's.
+/// A speed: simulated milliseconds for each wall-clock millisecond.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Speed {
     pub(crate) times: f64,
@@ -24,42 +25,46 @@ pub(crate) const AUTO: usize = SPEEDS.len();
 /// The speed of a scenario's steps and of replayed time under [`AUTO`].
 const STEP_SPEED: f64 = 8.0;
 
-/// The longest the watcher's time may jump in one frame, in milliseconds: a page that was hidden
-/// goes on where it was.
+/// The most wall-clock time that one frame counts for, so that a page that was hidden continues
+/// where it was.
 pub(crate) const LONGEST_FRAME_MS: f64 = 100.0;
-/// How long nothing must happen before time is sped up, in the watcher's milliseconds.
+/// The wall-clock time without a notable event after which the speed begins to grow. It then
+/// doubles at this interval.
 const PATIENCE_MS: f64 = 600.0;
-/// How often skipping doubles the speed at most.
+/// How often a quiet stretch doubles the speed at most.
 const MOST_DOUBLINGS: f64 = 9.0;
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Clock {
     pub(crate) playing: Playing,
+    /// An index into [`SPEEDS`], or [`AUTO`].
     pub(crate) speed: usize,
     pub(crate) skip: Skip,
-    /// How long nothing has happened, in the watcher's milliseconds.
+    /// The wall-clock time since the last notable event.
     quiet_ms: f64,
-    /// Simulated milliseconds that are owed, below one.
+    /// The fraction of a simulated millisecond that is carried over to the next frame.
     owed: f64,
     /// The speed of the last frame.
     pub(super) last_speed: f64,
 }
 
+/// Whether the clock runs, and until when.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Playing {
     Paused,
     Freely,
-    /// It passes until the steps asked for are done.
+    /// Until the current step or wait is done.
     Step,
-    /// It passes to the scenario's end.
+    /// Until the scenario's end.
     Through,
 }
 
+/// How quiet stretches pass.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Skip {
-    /// They pass as all else.
+    /// At the chosen speed.
     Keep,
-    /// They pass ever faster.
+    /// Faster and faster.
     Quiet,
 }
 
@@ -77,7 +82,24 @@ impl Default for Clock {
 }
 
 impl Clock {
-    /// How many simulated milliseconds pass in a frame of the watcher's.
+    pub(crate) fn set_speed(&mut self, index: usize) {
+        self.speed = index.min(SPEEDS.len() - 1);
+    }
+
+    pub(crate) fn toggle_skip(&mut self) {
+        self.skip = match self.skip {
+            Skip::Keep => Skip::Quiet,
+            Skip::Quiet => Skip::Keep,
+        };
+    }
+
+    /// Starts the clock at the chosen speed, without any speed-up from an earlier quiet stretch.
+    pub(crate) fn start(&mut self, playing: Playing) {
+        self.playing = playing;
+        self.notice();
+    }
+
+    /// Advances the clock by a frame at the chosen speed. Returns the simulated milliseconds.
     pub(crate) fn pass(&mut self, frame_ms: f64) -> u64 {
         if self.playing == Playing::Paused {
             return 0;
@@ -88,6 +110,7 @@ impl Clock {
         self.pass_at(frame_ms, speed * self.boost())
     }
 
+    /// Advances the clock by a frame at `speed`. Returns the whole simulated milliseconds.
     pub(crate) fn pass_at(&mut self, frame_ms: f64, speed: f64) -> u64 {
         self.last_speed = speed;
         self.owed += frame_ms.clamp(0.0, LONGEST_FRAME_MS) * speed;
@@ -101,12 +124,12 @@ impl Clock {
         self.owed = 0.0;
     }
 
-    /// Something happened: time passes at its own speed again.
+    /// Ends a quiet stretch: time passes at the chosen speed again.
     pub(crate) fn notice(&mut self) {
         self.quiet_ms = 0.0;
     }
 
-    /// What the speed is multiplied by: doubled for each stretch of patience without an event.
+    /// The factor by which a quiet stretch multiplies the speed. It doubles every [`PATIENCE_MS`].
     pub(crate) fn boost(&self) -> f64 {
         match self.skip {
             Skip::Keep => 1.0,

@@ -1,4 +1,6 @@
-//! The console: what is typed, for which worlds, and what was answered.
+//! The console: the line that is being typed, its history, and the answers. [`Console::update`]
+//! handles the keys, and asks the page to submit a line. `entry` builds the answers, and
+//! `completions` completes words. The `--jq` filter of an answer is applied later, by the browser.
 
 mod entry;
 mod offers;
@@ -22,7 +24,7 @@ const REMEMBERED: usize = 100;
 /// The number of answers that the console keeps.
 const KEPT: usize = 200;
 
-/// Limits of the output of a filter that is shown. The layout of more would freeze the page.
+/// Limits of the shown output of a jq filter. The layout of more would freeze the page.
 const MAX_JQ_LINES: usize = 20_000;
 const MAX_JQ_CHARS: usize = 2_000_000;
 
@@ -32,15 +34,19 @@ pub(crate) enum ConsoleMsg {
     Submit,
     /// Several lines were pasted: each is a command.
     Paste(String),
+    /// The Up key: highlight the previous completion, or else recall an older line.
     Older,
+    /// The Down key: highlight the next completion, or else recall a newer line.
     Newer,
+    /// Send commands to these clusters.
     For(Target),
-    /// End the word being typed as this candidate has it, or as the one pointed at.
+    /// Complete the current word with the candidate at this index, or else the highlighted one.
     Take(Option<usize>),
+    /// Close the completions, or else the last answer.
     CloseOffers,
     /// Repeat the filters for which jq could not be downloaded.
     FilterAgain,
-    /// What jq made of answers in JSON.
+    /// jq has applied `filter` to the answer `json`.
     Filtered {
         json: String,
         filter: String,
@@ -52,20 +58,21 @@ pub(crate) enum ConsoleMsg {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Console {
     pub(crate) line: String,
-    /// The clusters that the user has selected for it: see `Model::target`.
+    /// The clusters that the user has chosen for commands: see `Model::target_clusters`.
     pub(super) target: Option<Target>,
-    /// What was asked and answered, oldest first.
+    /// The lines with their answers, oldest first.
     pub(crate) entries: Rc<Vec<Entry>>,
-    /// What the word being typed can become; `None` while nothing is offered.
+    /// The completions of the current word; `None` while their list is closed.
     pub(crate) offers: Option<Offers>,
-    /// Where in `entries` the last answer begins; `None` once it was read.
+    /// Where in `entries` the last answer begins; `None` once it is dismissed.
     pub(crate) answered_from: Option<usize>,
+    /// The submitted lines, oldest first.
     history: Vec<String>,
     /// The history's line on display, counted from the newest.
     recalled: Option<usize>,
     /// The typed wait whose end has not been seen yet.
     pub(super) open_wait: Option<Request>,
-    /// Answers that jq has not been given yet, each with its filter.
+    /// The answers that still have to go to jq: the JSON text and the filter.
     unfiltered: Vec<(String, String)>,
     /// The answers to the last filter, if jq could not be downloaded for them.
     failed: Vec<Entry>,
@@ -80,13 +87,13 @@ pub(super) enum ConsoleRequest {
 }
 
 impl Console {
-    /// Takes in a message. `view` has the things that a line can name, and the run has so many
-    /// `worlds`.
+    /// Handles a message. `view` supplies the names for completion. Returns a request if the rest
+    /// of the page has to act.
     pub(super) fn update(
         &mut self,
         msg: ConsoleMsg,
         view: &ClusterView,
-        worlds: usize,
+        cluster_count: usize,
         lang: Lang,
     ) -> Option<ConsoleRequest> {
         match msg {
@@ -95,9 +102,9 @@ impl Console {
             ConsoleMsg::Paste(text) => return Some(ConsoleRequest::Run(self.take() + &text)),
             ConsoleMsg::Older if self.point_at_offer(Go::Before) => {}
             ConsoleMsg::Newer if self.point_at_offer(Go::Next) => {}
-            ConsoleMsg::Older => self.recall(1),
-            ConsoleMsg::Newer => self.recall(-1),
-            ConsoleMsg::For(Target::One(world)) if worlds <= world => {}
+            ConsoleMsg::Older => self.recall_older(),
+            ConsoleMsg::Newer => self.recall_newer(),
+            ConsoleMsg::For(Target::One(cluster)) if cluster >= cluster_count => {}
             ConsoleMsg::For(target) => self.target = Some(target),
             ConsoleMsg::Take(candidate) => self.take_offer(candidate, &names_in(view)),
             ConsoleMsg::CloseOffers => {
@@ -120,13 +127,15 @@ impl Console {
         None
     }
 
-    /// The inputs in a typed or pasted text. A line that cannot be read is answered at once.
+    /// Parses a typed or pasted text into inputs for the `target` clusters, and adds its lines to
+    /// the history. `clear` and lines with a syntax error are answered at once.
     pub(super) fn read(&mut self, text: &str, target: Target, lang: Lang) -> Vec<RunInput> {
         let mut inputs = Vec::new();
         if scenario::is_commented_command(text) {
             let hint = lang.text("console-comment").to_owned();
             self.show([Entry::of_page(text.trim(), EntryKind::Refused, hint)]);
         }
+
         for line in scenario::pasted(text.lines()) {
             self.remember(&line);
             if line == "clear" {
@@ -147,7 +156,8 @@ impl Console {
 
     /// Removes all answers. The Up key still recalls their lines.
     pub(super) fn clear(&mut self) {
-        (self.entries, self.answered_from) = (Rc::default(), None);
+        self.entries = Rc::default();
+        self.answered_from = None;
     }
 
     /// Answers a request that the page does not pass on.
@@ -168,10 +178,10 @@ impl Console {
         }
     }
 
-    /// Another run of so many worlds is shown: what was answered stays to be read, but its causes
-    /// were those of the run before.
-    pub(super) fn forget_run(&mut self, worlds: usize) {
-        if matches!(self.target, Some(Target::One(world)) if worlds <= world) {
+    /// Adapts the console to another run. The answers stay, but lose their *Why?* buttons, which
+    /// refer to the events of the previous run.
+    pub(super) fn forget_run(&mut self, cluster_count: usize) {
+        if matches!(self.target, Some(Target::One(cluster)) if cluster >= cluster_count) {
             self.target = None;
         }
         if self.entries.iter().any(|entry| entry.asked.is_some()) {
@@ -185,43 +195,54 @@ impl Console {
         }
     }
 
-    /// Keeps the newest lines from visit to visit.
+    /// Returns the effect that saves the newest lines in browser storage.
     pub(super) fn kept_history(&self) -> Effect {
-        let from = self.history.len().saturating_sub(REMEMBERED);
-        Effect::Remember(Remembered::History, self.history[from..].join("\n"))
+        let start = self.history.len().saturating_sub(REMEMBERED);
+        Effect::Remember(Remembered::History, self.history[start..].join("\n"))
     }
 
+    /// Empties the input field, and returns its line.
     fn take(&mut self) -> String {
-        (self.recalled, self.offers) = (None, None);
+        self.recalled = None;
+        self.offers = None;
         std::mem::take(&mut self.line)
     }
 
-    /// Shows an older line (1) or a newer one (-1).
-    fn recall(&mut self, by: i64) {
+    fn recall_older(&mut self) {
+        self.recall(Some(self.recalled.map_or(0, |age| age + 1)));
+    }
+
+    fn recall_newer(&mut self) {
+        self.recall(self.recalled.and_then(|age| age.checked_sub(1)));
+    }
+
+    /// Puts a line of the history into the input field. `age` is 0 for the newest line, and stops
+    /// at the oldest. `None` empties the field.
+    fn recall(&mut self, age: Option<usize>) {
         self.offers = None;
-        let at = self.recalled.map_or(-1, |at| at as i64) + by;
-        let last = self.history.len() as i64 - 1;
-        if at < 0 || last < 0 {
+        let (Some(age), Some(oldest_age)) = (age, self.history.len().checked_sub(1)) else {
             self.recalled = None;
             self.line.clear();
             return;
-        }
-        let at = at.min(last);
-        self.recalled = Some(at as usize);
-        self.line = self.history[(last - at) as usize].clone();
+        };
+        let age = age.min(oldest_age);
+        self.recalled = Some(age);
+        self.line = self.history[oldest_age - age].clone();
     }
 
-    /// Adds an entry to the last answer.
+    /// Adds an entry to the last answer, and queues its jq filter, if any. Drops the oldest entry
+    /// if the console is full.
     pub(crate) fn answer(&mut self, entry: Entry) {
         if let Some(filter) = &entry.filter {
             self.failed.clear();
             self.unfiltered.push((entry.text.clone(), filter.clone()));
         }
+
         let entries = Rc::make_mut(&mut self.entries);
         entries.push(entry);
-        if KEPT < entries.len() {
+        if entries.len() > KEPT {
             entries.remove(0);
-            self.answered_from = self.answered_from.map(|from| from.saturating_sub(1));
+            self.answered_from = self.answered_from.map(|start| start.saturating_sub(1));
         }
     }
 
@@ -230,22 +251,26 @@ impl Console {
         std::mem::take(&mut self.unfiltered)
     }
 
-    fn show_filtered(&mut self, json: &str, filter: &str, text: Option<&str>, lang: Lang) {
+    /// Replaces the text of the entries that wait for jq to apply `filter` to `json`. `output` is
+    /// `None` if jq could not be downloaded; the entries are then kept for another try.
+    fn show_filtered(&mut self, json: &str, filter: &str, output: Option<&str>, lang: Lang) {
         let entries = Rc::make_mut(&mut self.entries).iter_mut();
-        let is_it =
+        let is_waiting =
             |entry: &&mut Entry| entry.filter.as_deref() == Some(filter) && entry.text == json;
-        for entry in entries.filter(is_it) {
-            if let Some(text) = text {
-                entry.text = shortened(&LineFilter::apply_all(&entry.then, text), lang);
+        for entry in entries.filter(is_waiting) {
+            if let Some(output) = output {
+                entry.text = shortened(&LineFilter::apply_all(&entry.then, output), lang);
             } else {
                 self.failed.push(entry.clone());
-                (entry.kind, entry.text) = (EntryKind::Refused, lang.text("jq-missing").to_owned());
+                entry.kind = EntryKind::Refused;
+                entry.text = lang.text("jq-missing").to_owned();
             }
             entry.filter = None;
         }
     }
 
-    /// Reports a typed wait that has ended in vain. One that succeeds says nothing.
+    /// Once a typed `wait` has ended, reports each cluster in which its condition was not reached.
+    /// A wait that succeeds prints nothing.
     pub(super) fn follow_wait(&mut self, run: &Run, lang: Lang) {
         if !run.is_idle() {
             return;
@@ -254,23 +279,33 @@ impl Console {
         let Some(issued) = run.issued().iter().rfind(|issued| issued.request == wait) else {
             return;
         };
-        for (world, outcome) in issued.outcomes.iter().enumerate() {
+
+        for (cluster, outcome) in issued.outcomes.iter().enumerate() {
             if let Some(Outcome::NotReached(at)) = outcome {
                 let text = text!(lang, "console-not-reached", time = Elapsed(*at));
-                self.show([Entry::answered(world, &wait.to_string(), (EntryKind::Refused, text))]);
+                self.show([Entry::answered(
+                    cluster,
+                    &wait.to_string(),
+                    (EntryKind::Refused, text),
+                )]);
             }
         }
     }
 }
 
-/// The beginning of a filter's output. An error of jq comes last, and is kept.
+/// Cuts jq's output to the limits, and adds a note if it was longer. An error of jq is the last
+/// line, and is kept.
 fn shortened(output: &str, lang: Lang) -> String {
     let lines = output.split_inclusive('\n').take(MAX_JQ_LINES);
     let shown: String = lines.flat_map(str::chars).take(MAX_JQ_CHARS).collect();
-    let Some(last) = output[shown.len()..].lines().next_back() else { return shown };
-    let error = Some(last).filter(|it| it.starts_with("jq: error") && it.len() < MAX_JQ_CHARS);
+    let Some(last_line) = output[shown.len()..].lines().next_back() else { return shown };
+
     let note = text!(lang, "jq-shortened", lines = MAX_JQ_LINES, characters = MAX_JQ_CHARS);
-    [shown.trim_end(), &note].into_iter().chain(error).collect::<Vec<_>>().join("\n")
+    let mut parts = vec![shown.trim_end(), &note];
+    if last_line.starts_with("jq: error") && last_line.len() < MAX_JQ_CHARS {
+        parts.push(last_line);
+    }
+    parts.join("\n")
 }
 
 #[cfg(test)]
@@ -283,13 +318,13 @@ mod tests {
         for line in ["store", "heal", "heal"] {
             console.remember(line);
         }
-        console.recall(1);
+        console.recall_older();
         assert_eq!(console.line, "heal");
-        console.recall(1);
-        console.recall(1);
+        console.recall_older();
+        console.recall_older();
         assert_eq!(console.line, "store");
-        console.recall(-1);
-        console.recall(-1);
+        console.recall_newer();
+        console.recall_newer();
         assert_eq!(console.line, "");
     }
 }

@@ -1,4 +1,5 @@
-//! After the story it is the reader's turn: the exercise, and the moment at which repairs begin.
+//! The exercise: after a scenario's story has broken the cluster, the visitor repairs it. The
+//! visitor's *turn* begins at the moment from which repairs and optional steps start.
 
 use course::Status;
 use scenario::{Attempt, Condition, Input, Run, RunInput, Text};
@@ -8,39 +9,40 @@ use view::state::replicas::Replicas;
 use super::classroom::lesson::Stage;
 use super::clock::Playing;
 use super::session::OnReady;
-use super::{Mode, Model, Seek, Update};
+use super::{Mode, Model, Seek, Submission, Update};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ExerciseMsg {
     Hint,
-    /// Go back to where it begins.
+    /// Go back to where the exercise begins.
     Back,
     SawSolution,
     CopyAnswer,
     SaveAnswer,
 }
 
-/// What the exercise remembers beside the run.
+/// The state of the exercise, apart from the run.
 #[derive(Debug, Default)]
 pub(crate) struct Exercise {
+    /// The number of hints that were shown.
     pub(crate) hints: usize,
     pub(crate) saw_solution: bool,
     /// The link that was handed in, or why there is none, until the run changes.
     pub(crate) answer: Option<Result<String, Text>>,
-    /// Whether time stops as soon as it is solved.
+    /// Whether the clock stops as soon as the exercise is solved.
     pub(super) is_awaited: bool,
 }
 
-/// Where the exercise and what there is to try begin. `None` while the story is still told: an
-/// exercise that begins before its end is only for those who came for it, alone with the release
-/// that needs it.
+/// The moment at which the visitor's turn begins, or `None` while the story is still playing. A run
+/// with a single cluster was opened for the exercise, and need not wait for the story's end.
 pub(crate) fn turn_start(run: &Run) -> Option<Millis> {
     let is_turn = run.story_end().is_some() || run.worlds().len() == 1;
-    run.exercise_start().filter(|_| is_turn)
+    if is_turn { run.exercise_start() } else { None }
 }
 
 impl Model {
-    pub(super) fn exercise(&mut self, msg: ExerciseMsg) -> Update {
+    /// Handles the exercise's buttons. Hints and the solution are recorded as help that was taken.
+    pub(super) fn handle_exercise(&mut self, msg: ExerciseMsg) -> Update {
         let effects = match msg {
             ExerciseMsg::Hint => {
                 self.exercise.hints += 1;
@@ -58,19 +60,21 @@ impl Model {
             ExerciseMsg::SaveAnswer => vec![self.save_answer()],
             ExerciseMsg::Back => {
                 self.playback.clock.playing = Playing::Paused;
-                (self.console.target, self.selected) = (None, None);
+                self.console.target = None;
+                self.selected = None;
                 self.go_on_from_turn(Vec::new()).effects
             }
         };
         Update { redraw: true, effects }
     }
 
-    /// Whether the exercise has begun, and the first world is of the release that needs a repair.
+    /// Whether the exercise has begun, and the first cluster has the release that needs a repair.
     pub(crate) fn is_in_exercise(&self) -> bool {
         let run = self.runs.on_screen().run();
-        let is_faulty = run.record().worlds[0].0 == Some(run.scenario().releases[0]);
-        let is_begun = turn_start(run).is_some_and(|start| start <= self.shown_at());
-        run.scenario().exercise.is_some() && is_faulty && is_begun && self.offers_exercise()
+        let release = run.record().worlds[0].release;
+        let is_buggy = release == Some(run.scenario().releases[0]);
+        let has_begun = turn_start(run).is_some_and(|start| start <= self.shown_at());
+        run.scenario().exercise.is_some() && is_buggy && has_begun && self.offers_exercise()
     }
 
     /// An embedded cluster has no exercise, and a lesson has its own only after its steps.
@@ -86,54 +90,65 @@ impl Model {
     pub(crate) fn is_settling(&self) -> bool {
         let Some(attempt) = self.attempt() else { return false };
         let run = self.runs.on_screen().run();
-        let step = run.issued().last().and_then(|issued| issued.origin.step());
-        let is_played = step.is_some_and(|step| run.scenario().steps[step].is_solution());
-        (attempt.is_met() || is_played && !attempt.is_idle)
+        let last_step = run.issued().last().and_then(|issued| issued.origin.step());
+        let is_solution_played =
+            last_step.is_some_and(|step| run.scenario().steps[step].is_solution());
+        (attempt.is_met() || is_solution_played && !attempt.is_idle)
             && !attempt.is_solved()
             && !attempt.is_lost()
     }
 
-    /// Whether the exercise has begun, or the run is being replayed to where it begins.
+    /// Whether the exercise has begun, or a replay is heading into it.
     pub(crate) fn shows_exercise(&self) -> bool {
-        if !self.offers_exercise() {
+        self.offers_exercise() && (self.is_in_exercise() || self.is_replaying_to_exercise())
+    }
+
+    /// Whether the run that is being replayed will be in its exercise once the replay ends.
+    fn is_replaying_to_exercise(&self) -> bool {
+        let session = &self.runs.shown;
+        let scenario = &session.scenario;
+        if !session.is_replaying() || scenario.exercise.is_none() || self.frame.worlds.len() != 1 {
             return false;
         }
-        if self.is_in_exercise() {
-            return true;
-        }
-        let (shown, scenario) = (&self.runs.shown, &self.runs.shown.scenario);
-        if !shown.is_replaying() || scenario.exercise.is_none() || self.frame.worlds.len() != 1 {
+
+        let record = session.record();
+        let release = record.worlds[0].release;
+        let buggy_release = scenario.releases[0];
+        if release != Some(buggy_release) {
             return false;
         }
-        let record = shown.record();
-        let mut before = scenario.steps[..scenario.exercise_step()].iter().enumerate();
-        let is_played =
-            |at| record.inputs.iter().any(|input| input.action == RunInput::StartStep(at));
-        record.worlds[0].0 == Some(scenario.releases[0])
-            && before.all(|(at, step)| step.optional || is_played(at))
+
+        // The replay has not got there yet, so look at the inputs that it will play.
+        let is_recorded =
+            |index| record.inputs.iter().any(|input| input.action == RunInput::StartStep(index));
+        let earlier_steps = &scenario.steps[..scenario.exercise_step()];
+        earlier_steps.iter().enumerate().all(|(index, step)| step.optional || is_recorded(index))
     }
 
     /// How far the exercise is solved. `None` outside of it.
     pub(crate) fn attempt(&self) -> Option<Attempt> {
-        self.is_in_exercise().then(|| self.runs.on_screen().run().attempt(0)).flatten()
+        if self.is_in_exercise() { self.runs.on_screen().run().attempt(0) } else { None }
     }
 
-    /// The replicas that have to change for the exercise's open goals, by Region and store.
-    pub(crate) fn wanted(&self, world: usize) -> Vec<(RegionId, StoreId)> {
+    /// The replicas that have to change for the exercise's open goals, by Region and store. Only
+    /// the first cluster has an exercise.
+    pub(crate) fn wanted(&self, cluster: usize) -> Vec<(RegionId, StoreId)> {
+        if cluster != 0 {
+            return Vec::new();
+        }
         let exercise = &self.runs.on_screen().run().scenario().exercise;
-        let attempt = self.attempt().filter(|_| world == 0);
-        let (Some(exercise), Some(attempt)) = (exercise, attempt) else { return Vec::new() };
-        let goals = exercise.goals.iter().zip(&attempt.met).filter(|(_, met)| !**met);
-        let goals: Vec<&Condition> = goals.map(|(goal, _)| &goal.condition).collect();
-        Replicas::of(self.world(world)).wanted(&goals)
+        let (Some(exercise), Some(attempt)) = (exercise, self.attempt()) else { return Vec::new() };
+        let open_goals = exercise.goals.iter().zip(&attempt.met).filter(|(_, is_met)| !**is_met);
+        let conditions: Vec<&Condition> = open_goals.map(|(goal, _)| &goal.condition).collect();
+        Replicas::of(self.world(cluster)).wanted(&conditions)
     }
 
     pub(super) fn is_solved(&self) -> bool {
         self.attempt().is_some_and(|attempt| attempt.is_solved())
     }
 
-    /// The step whose text is shown: the last one at the moment looked at, or the first of all. In
-    /// a cluster without a course none is once something else was done.
+    /// The step whose text is shown: the current one, or else the first. If all steps are optional,
+    /// a step's text is shown only until the visitor does something else.
     pub(crate) fn explained_step(&self) -> Option<usize> {
         if self.has_steps() {
             return self.shown_step().or(Some(0));
@@ -142,14 +157,16 @@ impl Model {
         issued.rfind(|issued| issued.at <= self.shown_at())?.origin.step()
     }
 
-    /// The last step at the moment looked at.
+    /// The index of the step that the shown moment belongs to.
     pub(super) fn shown_step(&self) -> Option<usize> {
-        let asked = self.playback.step.filter(|_| self.playback.cursor.is_some());
-        asked.or_else(|| self.runs.on_screen().run().step_at(self.shown_at()))
+        if self.playback.cursor.is_some() && self.playback.step.is_some() {
+            return self.playback.step;
+        }
+        self.runs.on_screen().run().step_at(self.shown_at())
     }
 
-    /// Performs inputs where the reader's turn began, whatever was done since. That is kept as a
-    /// branch.
+    /// Goes back to the start of the visitor's turn, and performs `inputs` there. Whatever was done
+    /// since is kept as a branch.
     pub(super) fn go_on_from_turn(&mut self, inputs: Vec<RunInput>) -> Update {
         let Some(start) = turn_start(self.run()) else { return Update::nothing() };
         let mut record = self.runs.shown.record().into_owned();
@@ -157,27 +174,32 @@ impl Model {
         if scenario.exercise_step() < scenario.steps.len() {
             record.keep_clusters(1);
         }
-        let shown = self.story_inputs(&record.inputs, start);
-        if (record.inputs.len(), record.until) == (shown, start) {
+
+        let story_inputs = self.story_inputs(&record.inputs, start);
+        let is_at_start = record.inputs.len() == story_inputs && record.until == start;
+        if is_at_start {
             let update = self.seek(Seek::Now);
-            return if inputs.is_empty() { update } else { self.perform_now(inputs) };
+            return if inputs.is_empty() {
+                update
+            } else {
+                self.submit(Submission::Inputs(inputs))
+            };
         }
-        self.show_branch(&record, shown, start, OnReady { inputs, look_at: None });
+        self.show_branch(&record, story_inputs, start, OnReady { inputs, look_at: None });
         Update { redraw: true, effects: vec![self.kept()] }
     }
 
-    /// How many of a run's inputs belong to the story before the reader's turn, from `start` on.
+    /// How many of a run's `inputs` come before the visitor's turn, which begins at `start`: all up
+    /// to the story's last step, and the visitor's commands while that step was playing.
     fn story_inputs(&self, inputs: &[Input], start: Millis) -> usize {
         let scenario = self.run().scenario();
-        let shown = |input: &Input| match input.action {
-            RunInput::StartStep(step) => {
-                Some(step < scenario.exercise_step() && !scenario.steps[step].optional)
-            }
-            RunInput::Issue { .. } | RunInput::SetKnobs { .. } | RunInput::NameCause(_) => None,
+        let is_story_step = |input: &Input| {
+            matches!(input.action, RunInput::StartStep(step)
+                if step < scenario.exercise_step() && !scenario.steps[step].optional)
         };
-        let steps = inputs.iter().rposition(|input| shown(input) == Some(true));
-        let steps = steps.map_or(0, |last| last + 1);
-        let own = |input: &&Input| input.at < start && shown(input).is_none();
-        steps + inputs[steps..].iter().take_while(own).count()
+        let after_story = inputs.iter().rposition(is_story_step).map_or(0, |last| last + 1);
+        let is_early_command =
+            |input: &&Input| input.at < start && !matches!(input.action, RunInput::StartStep(_));
+        after_story + inputs[after_story..].iter().take_while(is_early_command).count()
     }
 }

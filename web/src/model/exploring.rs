@@ -1,6 +1,7 @@
-//! The work that runs beside the page, and the reports in which a worker tells of it.
+//! The tasks that run in web workers: the release comparison, and the search for a difference.
 //!
-//! A worker has the page's own module. It gets a run file, and posts each [`Report`] as a text.
+//! A worker loads the page's own wasm module. It gets a run file, and posts its reports as texts.
+//! This file has the worker's entry point, and the reports of the comparison.
 
 use std::fmt;
 
@@ -24,8 +25,8 @@ impl Task {
     }
 }
 
-/// A worker's message to the page. Its text is a word, a line break, and the content.
-/// `explore-runner.js` reads the words that end a worker, and says `failed` for one that crashed.
+/// The comparison worker's message to the page. Its text is a keyword, a line break, and the
+/// content. `explore-runner.js` ends the worker at a final keyword, and sends `failed` at a crash.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Report {
     Played(Played),
@@ -37,8 +38,8 @@ impl fmt::Display for Report {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Report::Played(Played { stage, done, of }) => {
-                let word = if *stage == Stage::Releases { "played" } else { "checked" };
-                write!(f, "{word}\n{done} {of}")
+                let keyword = if *stage == Stage::Releases { "played" } else { "checked" };
+                write!(f, "{keyword}\n{done} {of}")
             }
             Report::Compared(comparison) => write!(f, "compared\n{comparison}"),
             Report::Failed => f.write_str("failed"),
@@ -47,28 +48,34 @@ impl fmt::Display for Report {
 }
 
 impl Report {
-    /// The reports of a batch from `explore-runner.js`. One that cannot be read is a failure.
+    /// Parses a batch from `explore-runner.js`, in which form feeds separate the reports. One that
+    /// cannot be parsed counts as a failure.
     pub(crate) fn all_in(batch: &str) -> impl DoubleEndedIterator<Item = Report> {
         batch.split('\u{c}').map(|text| Report::parse(text).unwrap_or(Report::Failed))
     }
 
+    /// Parses the text that `Display` writes: a keyword, a line break and the content.
     fn parse(text: &str) -> Option<Report> {
-        let (word, content) = text.split_once('\n').unwrap_or((text, ""));
-        let played = |stage| {
-            let (done, of) = content.split_once(' ')?;
-            Some(Report::Played(Played { stage, done: done.parse().ok()?, of: of.parse().ok()? }))
+        let (keyword, content) = text.split_once('\n').unwrap_or((text, ""));
+        let progress = |stage| {
+            let (done, total) = content.split_once(' ')?;
+            Some(Report::Played(Played {
+                stage,
+                done: done.parse().ok()?,
+                of: total.parse().ok()?,
+            }))
         };
-        Some(match word {
-            "played" => played(Stage::Releases)?,
-            "checked" => played(Stage::Seeds)?,
-            "compared" => Report::Compared(Comparison::parse(content)?),
-            "failed" => Report::Failed,
-            _ => return None,
-        })
+        match keyword {
+            "played" => progress(Stage::Releases),
+            "checked" => progress(Stage::Seeds),
+            "compared" => Comparison::parse(content).map(Report::Compared),
+            "failed" => Some(Report::Failed),
+            _ => None,
+        }
     }
 }
 
-/// A worker, as an exploration sees it.
+/// Posts the progress of a comparison to the page.
 struct Worker<P> {
     post: P,
 }
@@ -83,16 +90,17 @@ impl<P: Fn(String) + Sync> Host for Worker<P> {
     }
 }
 
-/// Does the task of this name on a run file.
-pub(crate) fn work(task: &str, run: &str, post: impl Fn(String) + Sync) {
+/// A worker's entry point: does the task of this name on a run file. `post` sends a report to the
+/// page, the last of which has the result.
+pub(crate) fn work(task_name: &str, run_file: &str, post: impl Fn(String) + Sync) {
     let worker = Worker { post };
-    let task = [Task::Releases, Task::Search].into_iter().find(|it| it.name() == task);
-    let last = match (task, Saved::from_file("run", run)) {
+    let task = [Task::Releases, Task::Search].into_iter().find(|task| task.name() == task_name);
+    let final_report = match (task, Saved::from_file("run", run_file)) {
         (Some(Task::Releases), Ok(saved)) => {
             Report::Compared(Comparison::of(&Rerun::of(saved), &worker))
         }
         (Some(Task::Search), Ok(saved)) => return super::hunt::worker::search(saved, worker.post),
         (None, _) | (_, Err(_)) => Report::Failed,
     };
-    (worker.post)(last.to_string());
+    (worker.post)(final_report.to_string());
 }

@@ -1,4 +1,5 @@
-//! The lab's filter, and the range of Regions that the heatmap has zoomed into.
+//! The lab's filter for Regions, and the range of them that the heatmap has zoomed into. A *chip*
+//! is a button that adds one word to the filter, and shows how many Regions match that word.
 
 use sim::sorted::SortedSet;
 use std::rc::Rc;
@@ -12,38 +13,40 @@ use view::state::marks::State;
 
 use super::{Effect, Model, Update};
 
+/// The ID of the filter's text field.
 pub(crate) const FIELD: &str = "filter";
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum GraphMsg {
     FocusPicture,
     Filter(String),
-    /// A word of the filter comes or goes.
+    /// Add this word to the filter, or remove it.
     Chip(&'static str),
     FocusFilter,
-    /// Show a stretch of this factor around the region at a place; at all, the whole strip.
+    /// Zoom the heatmap by this factor, around the matching Region at this index.
     ZoomHeat(usize, f64),
-    /// Move the stretch by so many regions.
+    /// Move the zoomed range by so many Regions.
     PanHeat(i64),
-    /// Show this stretch, or all.
+    /// Zoom into this range of the matching Regions, or show all.
     Stretch(Option<Range>),
 }
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Graph {
+    /// The content of the filter's text field.
     pub(crate) text: String,
-    /// Why it cannot be read; then the last one that could be holds.
+    /// Why `text` cannot be parsed. The last valid filter then stays in effect.
     pub(crate) error: Option<FilterError>,
     filter: Filter,
-    /// The stretch of the found regions that is shown.
+    /// The range of the matching Regions that is shown; `None` for all.
     pub(crate) stretch: Option<Range>,
-    /// The rows to be shown, of each world.
+    /// The rows to show, for each cluster.
     pub(crate) rows: Vec<Rc<[Rc<RegionRow>]>>,
-    /// How many regions were found, and of how many.
+    /// The number of Regions that match, and the number of all Regions.
     pub(crate) found: (usize, usize),
-    /// For each word that has a chip, how many regions are so.
+    /// Each chip's word, and the number of Regions that match it.
     pub(crate) counts: Vec<(&'static str, usize)>,
-    /// The Regions of `rows`, unless they are all.
+    /// The Regions of `rows`; `None` if neither filter nor zoom leaves any out.
     pub(super) only: Option<Rc<SortedSet<RegionId>>>,
 }
 
@@ -51,60 +54,67 @@ pub(crate) const CHIPS: [&str; 7] =
     [filter::DIFFERS, "dead", "leaderless", "missing", "down", "pending", "learner"];
 
 impl Graph {
-    /// Finds again what is looked for.
-    pub(super) fn look(&mut self, worlds: &[ClusterView], differing: &SortedSet<RegionId>) {
-        let all = worlds.iter().map(|view| view.matrix.rows.len()).max().unwrap_or(0);
-        if self.filter.is_empty() {
-            self.rows = worlds.iter().map(|view| view.matrix.rows.clone()).collect();
-            self.found = (all, all);
+    /// Applies the filter and the zoom to the clusters' `views`, and counts the matches of each
+    /// chip. `differing` has the Regions that differ between the clusters.
+    pub(super) fn look(&mut self, views: &[ClusterView], differing: &SortedSet<RegionId>) {
+        let total = views.iter().map(|view| view.matrix.rows.len()).max().unwrap_or(0);
+        let match_count = if self.filter.is_empty() {
+            self.rows = views.iter().map(|view| view.matrix.rows.clone()).collect();
+            total
         } else {
-            self.find(worlds, differing, all);
-        }
-        self.counts = CHIPS.map(|word| (word, count(word, worlds, differing))).into();
-        if let Some((first, last)) = self.stretch.filter(|(_, last)| *last <= self.found.0) {
+            self.find(views, differing)
+        };
+        self.found = (match_count, total);
+        self.counts = CHIPS.map(|word| (word, count(word, views, differing))).into();
+
+        // The zoom ends if its range reaches beyond the matching Regions.
+        self.stretch.take_if(|(_, end)| *end > match_count);
+        if let Some((start, end)) = self.stretch {
             for rows in &mut self.rows {
-                *rows = rows[first.min(rows.len())..last.min(rows.len())].into();
+                *rows = rows[start.min(rows.len())..end.min(rows.len())].into();
             }
-        } else {
-            self.stretch = None;
         }
+
         let is_narrowed = !self.filter.is_empty() || self.stretch.is_some();
         let regions = self.rows.iter().flat_map(|rows| rows.iter().map(|row| row.region));
         self.only = is_narrowed.then(|| Rc::new(regions.collect()));
     }
 
-    /// A region that is found in one world is shown in all, so that they stay side by side.
-    fn find(&mut self, worlds: &[ClusterView], differing: &SortedSet<RegionId>, all: usize) {
-        let mut found: SortedSet<RegionId> = SortedSet::new();
-        for Matrix { rows, lanes, .. } in worlds.iter().map(|view| &*view.matrix) {
+    /// Sets `rows` to the Regions that match the filter, and returns their number. A Region that
+    /// matches in one cluster is shown in all, so that the clusters' rows stay side by side.
+    fn find(&mut self, views: &[ClusterView], differing: &SortedSet<RegionId>) -> usize {
+        let mut matching: SortedSet<RegionId> = SortedSet::new();
+        for Matrix { rows, lanes: stores, .. } in views.iter().map(|view| &*view.matrix) {
             for row in rows.iter() {
-                if self.filter.admits(row, lanes, differing.contains(&row.region)) {
-                    found.insert(row.region);
+                if self.filter.admits(row, stores, differing.contains(&row.region)) {
+                    matching.insert(row.region);
                 }
             }
         }
-        let shown = |view: &ClusterView| {
-            let rows = view.matrix.rows.iter().filter(|row| found.contains(&row.region));
+
+        let matching_rows = |view: &ClusterView| {
+            let rows = view.matrix.rows.iter().filter(|row| matching.contains(&row.region));
             rows.cloned().collect::<Rc<[Rc<RegionRow>]>>()
         };
-        self.rows = worlds.iter().map(shown).collect();
-        self.found = (found.len(), all);
+        self.rows = views.iter().map(matching_rows).collect();
+        matching.len()
     }
 }
 
-/// In the world that has most of them.
-fn count(word: &str, worlds: &[ClusterView], differing: &SortedSet<RegionId>) -> usize {
-    let Some(state) = State::ALL.into_iter().find(|state| state.name() == word) else {
+/// The number of Regions that match a chip's word, in the cluster that has most of them.
+fn count(word: &str, views: &[ClusterView], differing: &SortedSet<RegionId>) -> usize {
+    let Some(flag) = State::ALL.into_iter().find(|flag| flag.name() == word) else {
+        // The only chip that is no flag of a Region is "differs".
         return differing.len();
     };
-    let of =
-        |view: &ClusterView| view.matrix.rows.iter().filter(|row| row.states.has(state)).count();
-    worlds.iter().map(of).max().unwrap_or(0)
+    let count_in =
+        |view: &ClusterView| view.matrix.rows.iter().filter(|row| row.states.has(flag)).count();
+    views.iter().map(count_in).max().unwrap_or(0)
 }
 
 impl Model {
     pub(super) fn use_graph(&mut self, msg: GraphMsg) -> Update {
-        let found = self.graph.found.0;
+        let (match_count, _) = self.graph.found;
         match msg {
             GraphMsg::FocusPicture => {
                 return Update { redraw: false, effects: vec![Effect::FocusPicture] };
@@ -116,31 +126,34 @@ impl Model {
                 self.side.shows_tools = true;
                 return Update { redraw: true, effects: vec![Effect::Focus(FIELD.to_owned())] };
             }
-            GraphMsg::ZoomHeat(at, factor) => {
-                self.show(heat::zoomed(self.graph.stretch, found, at, factor));
+            GraphMsg::ZoomHeat(center, factor) => {
+                self.show(heat::zoomed(self.graph.stretch, match_count, center, factor));
             }
-            GraphMsg::PanHeat(by) => {
-                self.show(self.graph.stretch.map(|range| heat::panned(range, found, by)));
+            GraphMsg::PanHeat(offset) => {
+                self.show(self.graph.stretch.map(|range| heat::panned(range, match_count, offset)));
             }
             GraphMsg::Stretch(range) => self.show(range),
         }
         Update::redraw()
     }
 
-    fn show(&mut self, stretch: Option<Range>) {
-        self.graph.stretch = stretch;
+    fn show(&mut self, range: Option<Range>) {
+        self.graph.stretch = range;
         self.graph.look(&self.frame.worlds, &self.differing);
     }
 
+    /// Takes a new text of the filter, and resets the zoom. If the text does not parse, the last
+    /// valid filter stays in effect.
     fn look_for(&mut self, text: String) {
         let tables: Vec<&str> = self.world(0).tables.iter().map(|table| &*table.name).collect();
-        let parsed = filter::parse(&text, &tables);
-        let graph = &mut self.graph;
-        match parsed {
-            Ok(filter) => (graph.filter, graph.error) = (filter, None),
-            Err(error) => graph.error = Some(error),
+        match filter::parse(&text, &tables) {
+            Ok(filter) => {
+                self.graph.filter = filter;
+                self.graph.error = None;
+            }
+            Err(error) => self.graph.error = Some(error),
         }
-        graph.text = text;
+        self.graph.text = text;
         self.show(None);
     }
 }

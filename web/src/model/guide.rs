@@ -1,7 +1,9 @@
-//! The words on the moment that is shown: the narrator's headline and sentence, each cluster's
-//! verdict, and the action bar.
+//! The guide: the texts and buttons around the picture that explain the shown moment. They are the
+//! narrator's headline and sentence, each cluster's verdict on its health, and the action bar with
+//! its suggestion. Start at [`Model::refresh_guide`]. `history` groups commands into actions,
+//! `acting` tracks the action in progress, and `pace` adapts the speed to the events.
 
-mod acting;
+pub(super) mod acting;
 pub(crate) mod history;
 mod pace;
 
@@ -14,6 +16,7 @@ use view::guide::{Action, Awaited, Bar, Cures, Narrated, Narration, Suggestion, 
 
 use super::inspect::Asked;
 use super::tour::Next;
+use super::viewing::Staged;
 use super::{Mode, Model, Update};
 use acting::Acting;
 use history::{History, Taken};
@@ -23,13 +26,15 @@ use pace::Pace;
 pub(crate) enum GuideMsg {
     /// Let the cluster run by itself.
     Start,
-    /// The button of this `data-touch` was pressed. Its menu opens at the point, or at the button.
+    /// The button with this `data-touch` was clicked. Its menu opens at the point, or else at it.
     Press(String, Option<(i32, i32)>),
+    /// Skip the time until what the cluster is waiting for.
     Skip,
+    /// Let the events set the speed.
     FollowEvents,
 }
 
-/// The guide's texts, and the state of the action and the pace behind them.
+/// The guide's texts, and the state that they are made from.
 #[derive(Default)]
 pub(crate) struct Guide {
     pub(crate) headline: String,
@@ -43,13 +48,13 @@ pub(crate) struct Guide {
     pub(crate) pace: Pace,
     pub(super) acting: Acting,
     verdicts: Vec<Verdict>,
-    /// For each cluster, while a suggestion is shown.
+    /// The cures that the diagnosis proposes for each cluster, while a suggestion is shown.
     cures: Vec<Cures>,
 }
 
 impl Guide {
-    pub(crate) fn verdict(&self, world: usize) -> &Verdict {
-        &self.verdicts[world]
+    pub(crate) fn verdict(&self, cluster: usize) -> &Verdict {
+        &self.verdicts[cluster]
     }
 
     /// Drops what belonged to the previous run. The texts stay until the next refresh.
@@ -62,40 +67,35 @@ impl Model {
     pub(super) fn use_guide(&mut self, msg: GuideMsg) -> Update {
         match msg {
             GuideMsg::Start => self.play_freely(),
-            GuideMsg::Press(name, at) => return self.press(&name, at),
+            GuideMsg::Press(name, point) => return self.click_button(&name, point),
             GuideMsg::Skip => self.skip(),
             GuideMsg::FollowEvents => self.playback.clock.speed = super::clock::AUTO,
         }
         Update::redraw()
     }
 
-    /// Brings the guide to the moment that is shown.
-    pub(super) fn refresh_guide(&mut self) {
+    /// Updates the guide and the choice of the scene for the shown moment. With `must_narrate`, the
+    /// narration is replaced even if the visitor has had no time to read it.
+    pub(super) fn refresh_guide(&mut self, must_narrate: bool) {
         let verdicts: Vec<Verdict> = self.frame.worlds.iter().map(Verdict::of).collect();
-        let before = &self.guide.verdicts;
-        let has_same_health = verdicts.len() == before.len()
-            && verdicts.iter().zip(before).all(|(now, before)| now.health == before.health);
-        self.guide.verdicts = verdicts;
-        let has_news = self.guide.history.update(self.runs.on_screen(), self.lang);
+        let old_verdicts = std::mem::replace(&mut self.guide.verdicts, verdicts);
+        let health = |verdict: &Verdict| verdict.health;
+        let has_same_health =
+            self.guide.verdicts.iter().map(health).eq(old_verdicts.iter().map(health));
+        let has_new_actions = self.guide.history.update(self.runs.on_screen(), self.lang);
         self.guide.last = self.guide.history.last_at(self.shown_at());
-        let (sides, layers) = (self.viewing.sides, self.viewing.scene.layers);
+
+        let old_sides = self.viewing.sides;
         self.direct();
         self.follow_tour();
-        // The Raft logs of an earlier moment need a replay, which the scene before may not have.
-        if layers != self.viewing.scene.layers {
-            self.follow_past();
+
+        // A narration stays until it can have been read, unless it no longer fits the picture.
+        let is_read = !self.playback.clock.is_playing() || self.guide.pace.is_read();
+        let is_new_scene = self.viewing.sides != old_sides || self.staged().is_some();
+        if must_narrate || is_read || has_new_actions || !has_same_health || is_new_scene {
+            self.update_narration();
         }
 
-        // Words stay until they can have been read, unless they would be wrong about the verdict.
-        let is_read = !self.playback.clock.is_playing() || self.guide.pace.is_read();
-        let is_new_scene = sides != self.viewing.sides || self.staged().is_some();
-        if is_read || has_news || !has_same_health || is_new_scene {
-            let (headline, sentence, why) = self.narrate();
-            if (&headline, &sentence) != (&self.guide.headline, &self.guide.sentence) {
-                self.guide.pace.begin_reading();
-            }
-            (self.guide.headline, self.guide.sentence, self.guide.why) = (headline, sentence, why);
-        }
         self.guide.pace.await_first(self.awaited(), self.frame.at);
         if !self.playback.is_scrubbing() {
             self.update_cures();
@@ -103,121 +103,150 @@ impl Model {
         }
     }
 
-    /// The commands of the last action. Of a lesson's step that is only the learner's part.
+    /// The commands of the last action. Of a lesson's step, only the learner's own command counts.
     pub(crate) fn last_lines(&self) -> &[String] {
-        let Some(taken) = &self.guide.last else { return &[] };
+        let Some(last) = &self.guide.last else { return &[] };
         let steps = &self.runs.on_screen().run().scenario().steps;
-        match taken.step.and_then(|step| steps.get(step)) {
-            Some(step) if self.is_in_course() && !step.optional => {
-                let action = step.action().map(ToString::to_string);
-                let is_done = action.is_some() && action.as_ref() == taken.lines.first();
-                &taken.lines[..usize::from(is_done)]
+        match last.step.and_then(|index| steps.get(index)) {
+            Some(step) if self.activity().is_course() && !step.optional => {
+                let own_command = step.action().map(ToString::to_string);
+                let has_succeeded =
+                    own_command.is_some() && own_command.as_ref() == last.lines.first();
+                if has_succeeded { &last.lines[..1] } else { &[] }
             }
-            Some(_) | None => &taken.lines,
+            Some(_) | None => &last.lines,
         }
     }
 
-    /// Whether the moment that is shown is the newest of a run that is ready.
+    /// Whether the newest moment is shown, and the run is not being replayed.
     pub(crate) fn is_live(&self) -> bool {
         self.playback.cursor.is_none() && !self.runs.shown.is_replaying()
     }
 
+    /// Everything that the clusters are waiting for, such as an election or a store's timeout.
     fn awaited(&self) -> Vec<Awaited> {
-        // The tour decides by itself what is worth waiting for.
-        if !self.is_live() || self.is_concealed() || self.is_on_tour() {
-            return Vec::new();
+        let mut awaited = Vec::new();
+        if self.is_live() && self.activity().shows_waits() {
+            let clusters = self.run().worlds().iter().zip(&self.frame.worlds);
+            for ((simulated, view), verdict) in clusters.zip(&self.guide.verdicts) {
+                awaited.extend(Awaited::all(&simulated.cluster, view, verdict));
+            }
         }
-        let judged = self.run().worlds().iter().zip(&self.frame.worlds).zip(&self.guide.verdicts);
-        judged.flat_map(|((it, view), verdict)| Awaited::all(&it.cluster, view, verdict)).collect()
+        awaited
     }
 
-    /// The headline, the sentence, and the question behind them. A step has words of its own.
-    fn narrate(&self) -> (String, String, Option<Asked>) {
-        let (lang, scenario) = (self.lang, self.runs.on_screen().run().scenario());
-        let (world, Narration { mut headline, sentence, .. }) = self.narration();
-        let why = sentence.why.map(|question| Asked { world, question });
-        let mut sentence = sentence.text;
-        let write = self.guide.pace.write(world, self.frame.at).filter(|_| self.is_live());
-        if let Some(told) =
-            write.and_then(|it| it.sentence(&self.run().worlds()[world].cluster, lang))
+    /// Sets the headline, the sentence and the question of *Why?*. They are made from the events,
+    /// unless a write is being shown or the scenario's step has texts of its own.
+    fn update_narration(&mut self) {
+        let lang = self.lang;
+        let (cluster, narration) = self.narration();
+        let mut headline = narration.headline;
+        let mut sentence = narration.sentence.text;
+        if self.is_live()
+            && let Some(write) = self.guide.pace.write(cluster, self.frame.at)
+            && let Some(progress) = write.sentence(&self.run().worlds()[cluster].cluster, lang)
         {
-            sentence = told.text;
+            sentence = progress.text;
         }
-        let Some(staged) = self.staged() else {
-            if self.guide.last.is_none() && !self.is_tour() {
-                let is_playground = scenario.warm_up().is_some();
-                headline =
-                    if is_playground { lang.text("guide-intro") } else { scenario.title.get(lang) }
-                        .into();
-            }
-            return (headline, sentence, why);
-        };
+
+        if let Some(staged) = self.staged() {
+            self.apply_step_texts(staged, &mut headline, &mut sentence);
+        } else if self.guide.last.is_none() && !self.is_tour() {
+            // Before the first action, the headline introduces the scenario.
+            let scenario = self.runs.on_screen().run().scenario();
+            let is_playground = scenario.warm_up().is_some();
+            let intro =
+                if is_playground { lang.text("guide-intro") } else { scenario.title.get(lang) };
+            headline = intro.into();
+        }
+
+        if headline != self.guide.headline || sentence != self.guide.sentence {
+            self.guide.pace.begin_reading();
+        }
+        self.guide.headline = headline;
+        self.guide.sentence = sentence;
+        self.guide.why = narration.sentence.why.map(|question| Asked { world: cluster, question });
+    }
+
+    /// Replaces the narrator's `headline` and `sentence` with the current step's texts, if any.
+    fn apply_step_texts(&self, staged: Staged, headline: &mut String, sentence: &mut String) {
+        let lang = self.lang;
         let step = staged.step_in(self.runs.on_screen());
         if step.has_title() {
-            headline = step.title.get(lang).to_owned();
+            *headline = step.title.get(lang).to_owned();
         }
-        if self.is_in_course() {
-            // The lesson's panel is the narrator, except while something happens.
+
+        if self.activity().is_course() {
+            // The lesson's panel is the narrator, except while a step plays.
             if !self.is_in_step() {
                 sentence.clear();
             }
         } else if staged.is_done {
+            // The result covers all clusters, even if they take turns on a narrow screen.
             let releases = self.runs.on_screen().releases();
-            let all =
+            let clusters =
                 if self.has_switch() { (0..releases.len()).collect() } else { self.shown_worlds() };
-            let looks = all.into_iter().filter_map(|at| staging::look_for(step, releases[at]));
-            let said = staging::sentence(looks, lang);
-            if !said.is_empty() {
-                sentence = said;
+            let scenes = clusters
+                .into_iter()
+                .filter_map(|cluster| staging::look_for(step, releases[cluster]));
+            let result = staging::sentence(scenes, lang);
+            if !result.is_empty() {
+                *sentence = result;
             }
-        } else if let Some(act) = step.act.as_ref().filter(|_| self.is_tour()) {
-            // The step's title would tell its result before it can be seen.
-            (headline, sentence) = (format!("{}…", act.get(lang)), step.text.get(lang).to_owned());
+        } else if self.is_tour()
+            && let Some(button_label) = &step.act
+        {
+            // The step's title would give its result away before it can be seen.
+            *headline = format!("{}…", button_label.get(lang));
+            *sentence = step.text.get(lang).to_owned();
         }
-        (headline, sentence, why)
     }
 
-    /// The narrator of free play on the clusters that are shown, and the one that it speaks of.
+    /// Narrates the events of the shown clusters. Also returns the index of the cluster that the
+    /// narration is about.
     fn narration(&self) -> (usize, Narration) {
-        let (session, shown) = (self.runs.on_screen(), self.shown_worlds());
-        let named: Vec<(usize, String)> =
-            shown.iter().map(|at| (*at, self.cluster_name(*at))).collect();
-        let clusters: Vec<Narrated<'_>> = named
-            .iter()
-            .map(|(at, release)| Narrated {
-                view: self.world(*at),
-                verdict: self.guide.verdict(*at),
-                events: session.events(*at),
-                release,
+        let shown = self.shown_worlds();
+        let names: Vec<String> = shown.iter().map(|cluster| self.cluster_name(*cluster)).collect();
+        let mut clusters = Vec::new();
+        for (&cluster, name) in shown.iter().zip(&names) {
+            clusters.push(Narrated {
+                view: self.world(cluster),
+                verdict: self.guide.verdict(cluster),
+                events: self.runs.on_screen().events(cluster),
+                release: name,
                 shown: self.viewing.scene.region(),
-            })
-            .collect();
-        let last = self.guide.last.as_ref().filter(|taken| taken.step.is_none());
-        let before = |at: &usize| last.map_or(0, |taken| taken.commands_before[*at]);
-        let commands_before: Vec<usize> = shown.iter().map(before).collect();
-        let action = last.map(|it| Action {
-            label: &it.label,
-            at: it.at,
+            });
+        }
+
+        // The narrator mentions the visitor's own last action, but not a step of the scenario.
+        let last = self.guide.last.as_ref().filter(|action| action.step.is_none());
+        let count_in = |cluster: &usize| last.map_or(0, |action| action.commands_before[*cluster]);
+        let commands_before: Vec<usize> = shown.iter().map(count_in).collect();
+        let action = last.map(|action| Action {
+            label: &action.label,
+            at: action.at,
             commands_before: &commands_before,
         });
         let narration = Narration::of(&clusters, action, self.lang);
         (shown[narration.cluster], narration)
     }
 
+    /// The action bar's filled button: the next step on the tour, or else the bar's suggestion.
     pub(crate) fn suggested(&self) -> Option<Suggested> {
-        let (lang, steps) = (self.lang, &self.runs.on_screen().run().scenario().steps);
-        let act =
+        let lang = self.lang;
+        let steps = &self.runs.on_screen().run().scenario().steps;
+        let label_of =
             |step: &scenario::Step| step.act.as_ref().unwrap_or(&step.title).get(lang).to_owned();
         let label = match (self.next_on_tour(), &self.guide.bar.suggestion) {
-            (Some(Next::Step(step)), _) => act(&steps[step]),
-            (Some(Next::Part(part)), _) => act(self.tour.parts()[part].steps.first()?),
+            (Some(Next::Step(step)), _) => label_of(&steps[step]),
+            (Some(Next::Part(part)), _) => label_of(self.tour.parts()[part].steps.first()?),
             (Some(Next::Skip), _) => lang.text("tour-skip").to_owned(),
             (Some(Next::Ending), _) if self.mode != Mode::Playground => return None,
             (Some(Next::Ending), _) if self.tour_part() == Some(0) => {
                 lang.text("tour-to-ending").to_owned()
             }
             (Some(Next::Ending), _) => lang.text("tour-to-causes").to_owned(),
-            (None, Some(Suggestion::Do(choice))) => choice.label.clone(),
+            (None, Some(Suggestion::Do(action))) => action.label.clone(),
             (None, Some(Suggestion::Watch)) => lang.text("bar-watch").to_owned(),
             (None, Some(Suggestion::StartOver)) => lang.text("bar-start-over").to_owned(),
             (None, None) => return None,
@@ -226,18 +255,23 @@ impl Model {
     }
 
     /// A cluster's release, or its letter if it has a mixture of behaviors.
-    fn cluster_name(&self, world: usize) -> String {
-        let release = self.runs.on_screen().run().worlds()[world].release;
-        release.map_or_else(|| char::from(b'A' + world as u8).into(), |it| it.to_string())
+    pub(super) fn cluster_name(&self, cluster: usize) -> String {
+        match self.runs.on_screen().run().worlds()[cluster].release {
+            Some(release) => release.to_string(),
+            None => char::from(b'A' + cluster as u8).into(),
+        }
     }
 
-    /// A story has its own next step, and a suggestion would give away an exercise.
+    /// Whether the action bar suggests an action. A scenario with steps offers its next step
+    /// instead, and a suggestion would give an exercise away.
     fn has_suggestions(&self) -> bool {
-        let has_steps = self.has_steps() || self.is_on_tour();
-        !has_steps && self.run().scenario().exercise.is_none() && !self.is_in_course()
+        !self.has_steps()
+            && self.run().scenario().exercise.is_none()
+            && self.activity().allows_suggestions()
     }
 
-    /// The diagnosis needs the cluster itself, so an earlier moment gets no cures.
+    /// Updates the cures from which the suggestion is chosen. The diagnosis needs the simulated
+    /// cluster itself, so an earlier moment gets none.
     fn update_cures(&mut self) {
         let mut cures = std::mem::take(&mut self.guide.cures);
         if !self.has_suggestions() || !self.is_live() {
@@ -245,18 +279,20 @@ impl Model {
         }
         cures.resize_with(self.frame.worlds.len(), Cures::default);
         let clusters = self.run().worlds().iter().zip(&self.frame.worlds);
-        for (cures, (world, view)) in cures.iter_mut().zip(clusters) {
-            cures.update(&world.cluster, view);
+        for (cures, (simulated, view)) in cures.iter_mut().zip(clusters) {
+            cures.update(&simulated.cluster, view);
         }
         self.guide.cures = cures;
     }
 
+    /// Builds the action bar for the shown moment, with its suggestion.
     fn bar(&self) -> Bar {
-        let views = Vec::from_iter(&self.frame.worlds);
+        let views: Vec<_> = self.frame.worlds.iter().collect();
         let mut bar = Bar::of(&views, self.allowed);
         if !self.has_suggestions() {
             return bar;
         }
+
         let is_busy = self.guide.pace.is_busy() || views.iter().any(|view| view.is_recovering());
         let suggestion = if self.guide.acting.is_pending() {
             Suggestion::Watch
@@ -264,6 +300,7 @@ impl Model {
             let refused = self.refused_requests();
             Suggestion::of(&views, &self.guide.cures, self.allowed, is_busy, &refused, self.lang)
         };
+        // Before the first action there is nothing to start over from.
         let is_pointless = suggestion == Suggestion::StartOver && self.guide.last.is_none();
         bar.suggestion = (!is_pointless).then_some(suggestion);
         bar
@@ -271,15 +308,17 @@ impl Model {
 
     /// The commands that the clusters have refused since the last one that was carried out.
     fn refused_requests(&self) -> Vec<&Request> {
-        let issued = self.runs.on_screen().run().issued().iter().rev();
-        let commands = issued
-            .filter(|it| it.at <= self.shown_at() && matches!(it.request, Request::Command(_)));
+        let newest_first = self.runs.on_screen().run().issued().iter().rev();
+        let commands = newest_first.filter(|issued| {
+            issued.at <= self.shown_at() && matches!(issued.request, Request::Command(_))
+        });
         let is_refusal = |outcome: &Outcome| matches!(outcome, Outcome::Refused(_));
-        let refused = commands.take_while(|it| it.outcomes.iter().flatten().all(is_refusal));
+        let refused =
+            commands.take_while(|issued| issued.outcomes.iter().flatten().all(is_refusal));
         refused.map(|issued| &issued.request).collect()
     }
 
-    /// Whether time passes without being asked to. In the lab, the user decides.
+    /// Whether the clock starts without a click on Play. In the lab, the visitor decides.
     pub(super) fn runs_by_itself(&self) -> bool {
         self.mode != Mode::Lab
     }

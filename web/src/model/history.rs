@@ -1,5 +1,7 @@
-//! Going back and doing something else: an input that is given while looking back begins a branch
-//! at that moment, and the run so far is kept. To undo an input is to begin a branch before it.
+//! Undo, Redo and branches. An input at an earlier moment begins a *branch*, a new run of the same
+//! scenario, and the run so far is saved. Undo begins a branch before the last *action*: one step,
+//! or the commands of one click. Start at [`BranchHistory`]. `past` replays a run up to an earlier
+//! moment, and `bookmarks` names moments.
 
 mod bookmarks;
 mod past;
@@ -22,11 +24,12 @@ pub(crate) enum BranchMsg {
     Redo,
 }
 
+/// One row in the list of branches.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct BranchRow {
     pub(crate) number: u32,
     pub(crate) is_shown: bool,
-    /// Where it leaves the run that it has most in common with.
+    /// The moment at which it leaves the branch that it has most in common with.
     pub(crate) from: Millis,
     /// The input that sets it apart.
     pub(crate) name: String,
@@ -38,11 +41,11 @@ pub(super) enum Jump {
     Saved(u32),
     /// A new branch that has the first `inputs` of a record, and ends at `until`.
     Branch { record: Record, inputs: usize, until: Millis },
-    /// The one on the screen.
+    /// The current run.
     Stay,
 }
 
-/// The runs of the scenario on the screen, read as actions and branches.
+/// A view of the current run and its saved branches, which finds the targets of Undo and Redo.
 pub(crate) struct History<'a> {
     pub(super) runs: &'a Runs,
     /// The run that an embed was opened with.
@@ -67,46 +70,55 @@ impl History<'_> {
         Some(Jump::Branch { record, inputs, until })
     }
 
-    /// The run with the action that was undone last.
+    /// The run that has one more action than the current one, taken from the branch that Undo has
+    /// left. `None` if there is no such branch.
     pub(super) fn redo(&self) -> Option<Jump> {
-        let (mine, SavedRun { number, record, .. }) = (self.runs.shown.record(), self.ahead()?);
-        // The last input of each action that is ahead.
-        let mut ends = (mine.inputs.len()..record.inputs.len())
-            .filter(|at| !is_question(&record.inputs[*at].action))
-            .filter(|at| !continues_action(&record.inputs, at + 1));
-        Some(match (ends.next(), ends.next()) {
-            // It is the last one: the run goes on as it did then.
-            (Some(_), None) => Jump::Saved(*number),
-            (Some(end), Some(_)) => {
-                let until = record.inputs[end].at.max(mine.until);
-                Jump::Branch { record: record.clone(), inputs: end + 1, until }
-            }
-            (None, _) => Jump::Stay,
-        })
+        let current = self.runs.shown.record();
+        let SavedRun { number, record, .. } = self.ahead()?;
+
+        // The index of the last input of each action that can be redone.
+        let mut action_ends = (current.inputs.len()..record.inputs.len())
+            .filter(|index| !is_question(&record.inputs[*index].action))
+            .filter(|index| !continues_action(&record.inputs, index + 1));
+        let Some(first_end) = action_ends.next() else { return Some(Jump::Stay) };
+        if action_ends.next().is_none() {
+            // Only one action is left, so the saved branch is the result.
+            return Some(Jump::Saved(*number));
+        }
+        let until = record.inputs[first_end].at.max(current.until);
+        Some(Jump::Branch { record: record.clone(), inputs: first_end + 1, until })
     }
 
-    /// How many of these inputs the author of an embed has given.
+    /// How many of the first `inputs` come from the author of an embedded cluster.
     fn set_up_inputs(&self, inputs: &[Input]) -> usize {
-        let given = self.set_up.iter().flat_map(|saved| &saved.record.inputs);
-        given.zip(inputs).take_while(|(given, input)| given.action == input.action).count()
+        let authored = self.set_up.iter().flat_map(|saved| &saved.record.inputs);
+        authored.zip(inputs).take_while(|(authored, input)| authored.action == input.action).count()
     }
 
-    /// The first input of the last action. A warm-up or an embed's set-up is no action, nor are
-    /// the steps of a lesson, or commands that were refused: to undo those would change nothing.
-    fn last_action(&self, inputs: &[Input]) -> Option<usize> {
+    /// How many of the first `inputs` cannot be undone: the steps of a lesson, the playground's
+    /// warm-up, or the inputs that the author of an embedded cluster has prepared.
+    fn fixed_input_count(&self, inputs: &[Input]) -> usize {
         let scenario = self.runs.shown.run().scenario();
-        let is_given = |input: &Input| match input.action {
+        if !self.is_in_course {
+            let warm_up_inputs = usize::from(scenario.warm_up().is_some());
+            return warm_up_inputs.max(self.set_up_inputs(inputs));
+        }
+        let is_lesson_step = |input: &Input| match input.action {
             RunInput::StartStep(step) => !scenario.steps[step].optional,
             RunInput::Issue { .. } | RunInput::SetKnobs { .. } | RunInput::NameCause(_) => false,
         };
-        let first = match self.is_in_course {
-            true => inputs.iter().rposition(is_given).map_or(0, |last| last + 1),
-            false => usize::from(scenario.warm_up().is_some()).max(self.set_up_inputs(inputs)),
-        };
-        let carried_out = carried_out(self.runs.shown.run(), inputs);
+        inputs.iter().rposition(is_lesson_step).map_or(0, |last| last + 1)
+    }
+
+    /// The index of the first input of the last action that can be undone. Queries and refused
+    /// actions are skipped, because undoing them would change nothing.
+    fn last_action(&self, inputs: &[Input]) -> Option<usize> {
+        let undoable = self.fixed_input_count(inputs)..inputs.len();
+        let results = carried_out(self.runs.shown.run(), inputs);
+
         let mut end = inputs.len();
-        for start in (first..inputs.len()).rev().filter(|at| !continues_action(inputs, *at)) {
-            let action = &carried_out[start..end];
+        for start in undoable.rev().filter(|index| !continues_action(inputs, *index)) {
+            let action = &results[start..end];
             let is_refused = action.contains(&Some(false)) && !action.contains(&Some(true));
             if !is_refused && !is_question(&inputs[start].action) {
                 return Some(start);
@@ -116,44 +128,54 @@ impl History<'_> {
         None
     }
 
-    /// The branch that does more than this one, the one shown last if there are several.
+    /// The saved branch that begins like the current run, and continues with more than queries. Of
+    /// several, the one that was shown last.
     fn ahead(&self) -> Option<&SavedRun> {
-        let shown = self.runs.shown.record();
-        self.runs.branches().rfind(|run| {
-            let Record { seed, worlds, inputs, .. } = &run.record;
-            let rest = inputs.strip_prefix(shown.inputs.as_slice());
-            (*seed, worlds) == (shown.seed, &shown.worlds)
-                && rest.is_some_and(|rest| rest.iter().any(|input| !is_question(&input.action)))
+        let current = self.runs.shown.record();
+        self.runs.branches().rfind(|branch| {
+            let record = &branch.record;
+            let has_same_start = record.seed == current.seed && record.worlds == current.worlds;
+            let Some(further) = record.inputs.strip_prefix(current.inputs.as_slice()) else {
+                return false;
+            };
+            has_same_start && further.iter().any(|input| !is_question(&input.action))
         })
     }
 
-    /// All branches by number; none as long as there is one run only.
+    /// The rows of the list of branches, ordered by number. Empty while there is only one run.
     pub(super) fn rows(&self, lang: Lang) -> Vec<BranchRow> {
-        let shown = self.runs.shown.record();
-        let mut runs: Vec<(u32, &Record)> =
+        let current = self.runs.shown.record();
+        let mut branches: Vec<(u32, &Record)> =
             self.runs.branches().map(|run| (run.number, &run.record)).collect();
-        if runs.is_empty() {
+        if branches.is_empty() {
             return Vec::new();
         }
-        runs.push((self.runs.shown.number, &shown));
-        runs.order_by_key(|(number, _)| *number);
-        let row = |(number, own): &(u32, &Record)| {
-            let others = runs.iter().filter(|(other, _)| other != number).map(|(_, other)| *other);
-            let nearest = others.max_by_key(|other| own.shared(other));
-            let (from, name) = match nearest.and_then(|other| own.first_other(other)) {
-                Some(input) => (input.at, self.input_name(&input.action, lang)),
-                None => {
-                    let left = nearest.and_then(|other| other.first_other(own));
-                    let from = left.map_or(own.until, |input| input.at);
-                    (from, lang.text("branch-without-commands").to_owned())
-                }
-            };
-            let is_shown = *number == self.runs.shown.number;
-            BranchRow { number: *number, is_shown, from, name }
-        };
-        runs.iter().map(row).collect()
+        branches.push((self.runs.shown.number, &current));
+        branches.order_by_key(|(number, _)| *number);
+
+        let mut rows = Vec::new();
+        for &(number, record) in &branches {
+            let others = branches.iter().filter(|(other_number, _)| *other_number != number);
+            let nearest = others.map(|(_, other)| *other).max_by_key(|other| record.shared(other));
+            let (from, name) = self.fork(record, nearest, lang);
+            rows.push(BranchRow { number, is_shown: number == self.runs.shown.number, from, name });
+        }
+        rows
     }
 
+    /// The moment at which the branch of `record` leaves the `nearest` one, and a name for the
+    /// branch: its first input that the other does not have.
+    fn fork(&self, record: &Record, nearest: Option<&Record>, lang: Lang) -> (Millis, String) {
+        if let Some(input) = nearest.and_then(|nearest| record.first_other(nearest)) {
+            return (input.at, self.input_name(&input.action, lang));
+        }
+        // The branch has no input of its own, so it forks where the other one has its next.
+        let omitted = nearest.and_then(|nearest| nearest.first_other(record));
+        let moment = omitted.map_or(record.until, |input| input.at);
+        (moment, lang.text("branch-without-commands").to_owned())
+    }
+
+    /// The label of an input in the list of branches.
     fn input_name(&self, input: &RunInput, lang: Lang) -> String {
         match input {
             RunInput::StartStep(step) => {
@@ -174,16 +196,16 @@ fn carried_out(run: &Run, inputs: &[Input]) -> Vec<Option<bool>> {
     let mut commands = run.issued().iter().filter(|issued| {
         issued.origin == Origin::Console && matches!(issued.request, Request::Command(_))
     });
-    let outcome = |input: &Input| {
+    let result_of = |input: &Input| {
         let RunInput::Issue { request: Request::Command(_), .. } = input.action else {
             return None;
         };
         Some(commands.next()?.outcomes.contains(&Some(Outcome::Done)))
     };
-    inputs.iter().map(outcome).collect()
+    inputs.iter().map(result_of).collect()
 }
 
-/// Whether an input only asks and changes nothing.
+/// Whether an input is a query, which changes nothing.
 pub(super) fn is_question(input: &RunInput) -> bool {
     matches!(input, RunInput::Issue { request: Request::Query(_), .. })
 }

@@ -1,17 +1,19 @@
-//! "Find a difference": a worker searches a cluster, and the page shows its tries, then the
-//! sequence as it shrinks, and then the result.
+//! The dialog "Find a difference". A worker tries random command sequences on one cluster in two
+//! releases. A *hit* is a try in which the releases end differently; the worker then *shrinks* its
+//! sequence to the commands that matter. The page shows the worker's reports at a readable pace.
 
 pub(crate) mod worker;
 
 use std::collections::VecDeque;
 
-use scenario::{Saved, Scenario, library};
+use scenario::{ClusterConfig, Saved, Scenario, library};
 use sim::{Command, Release};
 
 use super::exploring::Task;
 use super::{Effect, Mode, Model, Update};
 use worker::{Found, Report};
 
+/// The ID of the dialog.
 pub(crate) const HUNT: &str = "hunt";
 
 /// The ID of the dialog's headline.
@@ -24,8 +26,8 @@ pub(crate) const NEXT: &str = "hunt-next";
 /// tikv-18440 show their bug within a few seconds.
 const FIRST_SEED: u64 = 2;
 
-/// The milliseconds for which a hit is shown, and each shorter sequence. A worker is faster than
-/// the eye.
+/// How long a hit stays on the screen, and each shorter sequence. The worker reports them too
+/// quickly to be read.
 const HIT_MS: u32 = 1_500;
 const SHRINK_MS: u32 = 600;
 
@@ -34,9 +36,11 @@ pub(crate) enum HuntMsg {
     Begin,
     /// Search with the next seed.
     Again,
+    /// A batch of reports from the worker.
     Reports(String),
     /// The pause of the search with this number has ended.
     Paused(u32),
+    /// Play the difference that was found, as a run.
     Play,
     /// The dialog has closed, for whatever reason.
     Closed,
@@ -62,6 +66,7 @@ pub(crate) enum Try {
 
 #[derive(Debug)]
 pub(crate) struct Hunt {
+    /// The scenario whose cluster is searched.
     pub(crate) cluster: Scenario,
     pub(crate) releases: [Release; 2],
     seed: u64,
@@ -69,33 +74,37 @@ pub(crate) struct Hunt {
     pub(crate) tries: Vec<Try>,
     /// The commands that are left of the hit.
     pub(crate) steps: Vec<Command>,
-    /// Those that it does not need.
+    /// The commands that shrinking has removed from the hit.
     pub(crate) left_out: Vec<Command>,
-    /// The reports that wait until the one before has been seen.
+    /// The reports that wait for the end of the pause.
     queue: VecDeque<Report>,
+    /// Whether the last report has to stay on the screen for a while.
     is_pausing: bool,
-    /// Tells its timers from those of a search that was cancelled.
+    /// Identifies this search, so that the timers of a cancelled one are ignored.
     number: u32,
 }
 
 impl Hunt {
-    /// Shows the waiting reports, up to one that needs time to be seen.
+    /// Shows the queued reports. At one that needs time to be read, stops and returns the timer
+    /// that ends the pause. Once the search has ended, moves the focus to the next button.
     fn go_on(&mut self) -> Vec<Effect> {
         while !self.is_pausing
             && let Some(report) = self.queue.pop_front()
         {
-            if let Some(ms) = self.show(report) {
+            if let Some(pause_ms) = self.show(report) {
                 self.is_pausing = true;
-                return vec![Effect::After(ms, HuntMsg::Paused(self.number).into())];
+                return vec![Effect::After(pause_ms, HuntMsg::Paused(self.number).into())];
             }
         }
+
         match self.phase {
             Phase::Trying | Phase::Shrinking => Vec::new(),
             Phase::Found(_) | Phase::Nothing | Phase::Failed => vec![Effect::Focus(NEXT.into())],
         }
     }
 
-    /// Returns the milliseconds for which the report has to be seen.
+    /// Updates the dialog with a worker's report. Returns for how many milliseconds it has to stay
+    /// on the screen, if it needs a pause.
     fn show(&mut self, report: Report) -> Option<u32> {
         match report {
             Report::Tried => {
@@ -108,7 +117,7 @@ impl Hunt {
                 self.steps = steps;
                 return Some(HIT_MS);
             }
-            // A shorter wait changes nothing on the screen.
+            // Only a wait was shortened, and the dialog does not list waits.
             Report::Shrinking(steps) if steps == self.steps => {}
             Report::Shrinking(steps) => {
                 self.shorten(steps);
@@ -121,47 +130,52 @@ impl Hunt {
         None
     }
 
-    /// Leaves the last try behind. If that was a hit, it did not hold.
-    fn end_try(&mut self, next: Phase) {
+    /// Ends the last try. If that was a hit, it is marked as dropped, since it has led to no
+    /// result.
+    fn end_try(&mut self, next_phase: Phase) {
         if let Some(last @ Try::Hit) = self.tries.last_mut() {
             *last = Try::Dropped;
         }
-        (self.phase, self.steps, self.left_out) = (next, Vec::new(), Vec::new());
+        self.phase = next_phase;
+        self.steps = Vec::new();
+        self.left_out = Vec::new();
     }
 
-    /// Takes a smaller sequence. Either it lacks some steps, or one step has lost a store.
-    fn shorten(&mut self, steps: Vec<Command>) {
-        if steps.len() < self.steps.len() {
-            let mut kept = steps.iter().peekable();
-            for step in &self.steps {
-                if kept.next_if_eq(&step).is_none() {
-                    self.left_out.push(step.clone());
+    /// Replaces the hit's commands with a shrunk sequence, and notes those that were removed. A
+    /// sequence of the same length has only lost a store from one command.
+    fn shorten(&mut self, shrunk: Vec<Command>) {
+        if shrunk.len() < self.steps.len() {
+            let mut remaining = shrunk.iter().peekable();
+            for command in &self.steps {
+                if remaining.next_if_eq(&command).is_none() {
+                    self.left_out.push(command.clone());
                 }
             }
         }
-        self.steps = steps;
+        self.steps = shrunk;
     }
 }
 
 impl Model {
+    /// Handles the dialog's buttons, the worker's reports, and the timers that pace them.
     pub(super) fn use_hunt(&mut self, msg: HuntMsg) -> Update {
         let mut effects = Vec::new();
         match (msg, &mut self.hunt) {
             (HuntMsg::Begin, _) => effects = self.begin_hunt(FIRST_SEED),
-            (HuntMsg::Again, Some(hunt)) => {
-                let seed = hunt.seed + 1;
+            (HuntMsg::Again, Some(search)) => {
+                let seed = search.seed + 1;
                 effects = self.begin_hunt(seed);
             }
-            (HuntMsg::Reports(batch), Some(hunt)) => {
-                hunt.queue.extend(Report::all_in(&batch));
-                effects = hunt.go_on();
+            (HuntMsg::Reports(batch), Some(search)) => {
+                search.queue.extend(Report::all_in(&batch));
+                effects = search.go_on();
             }
-            (HuntMsg::Paused(number), Some(hunt)) if hunt.number == number => {
-                hunt.is_pausing = false;
-                effects = hunt.go_on();
+            (HuntMsg::Paused(number), Some(search)) if search.number == number => {
+                search.is_pausing = false;
+                effects = search.go_on();
             }
-            (HuntMsg::Play, Some(Hunt { phase: Phase::Found(found), .. })) => {
-                let story = Saved::opening(found.story.clone());
+            (HuntMsg::Play, Some(Hunt { phase: Phase::Found(difference), .. })) => {
+                let story = Saved::opening(difference.story.clone());
                 self.hunt = None;
                 effects.extend([Effect::CloseDialog(HUNT), Effect::ScrollToPicture]);
                 effects.extend(self.open_and_play(story).effects);
@@ -176,6 +190,7 @@ impl Model {
                     effects.push(Effect::TellParent("back".into()));
                 }
             }
+            // Late messages of a search that has been closed or replaced.
             (HuntMsg::Reports(_) | HuntMsg::Paused(_), _)
             | (HuntMsg::Again | HuntMsg::Play | HuntMsg::Closed, _) => {
                 return Update::nothing();
@@ -184,14 +199,16 @@ impl Model {
         Update { redraw: true, effects }
     }
 
+    /// Pauses the run, opens the dialog, and starts a worker that searches with this seed.
     fn begin_hunt(&mut self, seed: u64) -> Vec<Effect> {
-        let (cluster, releases) = self.to_search();
-        let mut run = Saved::opening(cluster.clone());
-        run.record.worlds = releases.map(|release| (Some(release), release.knobs())).into();
+        let (scenario, releases) = self.to_search();
+        let mut run = Saved::opening(scenario.clone());
+        run.record.worlds = releases.map(ClusterConfig::from_release).into();
         run.record.seed = seed;
+
         self.hunts += 1;
         self.hunt = Some(Hunt {
-            cluster,
+            cluster: scenario,
             releases,
             seed,
             phase: Phase::Trying,
@@ -202,7 +219,8 @@ impl Model {
             is_pausing: false,
             number: self.hunts,
         });
-        // The worker needs the core.
+
+        // The simulation is paused, so that it does not compete with the worker for the CPU.
         let mut effects = self.pause().effects;
         effects.extend([Effect::ShowDialog(HUNT), Effect::Focus(TITLE.into())]);
         effects.push(Effect::Explore(Task::Search, run.short_file()));
@@ -212,8 +230,8 @@ impl Model {
         effects
     }
 
-    /// The cluster on the screen with its two releases, or else with those of its scenario. The
-    /// tour's ending is about the first act, whichever act was seen last.
+    /// The scenario and the two releases to search: the current scenario, in the releases on the
+    /// screen if they differ, or else in its own. The tour's ending always searches the first act.
     fn to_search(&self) -> (Scenario, [Release; 2]) {
         if self.shows_ending()
             && let Some(first_act) = library::tour().next().and_then(library::load)
@@ -221,11 +239,12 @@ impl Model {
             let releases = first_act.releases.compared();
             return (first_act, releases);
         }
-        let cluster = self.run().scenario().clone();
+
+        let scenario = self.run().scenario().clone();
         let releases = match self.runs.on_screen().releases()[..] {
-            [Some(a), Some(b), ..] if a != b => [a, b],
-            _ => cluster.releases.compared(),
+            [Some(first), Some(second), ..] if first != second => [first, second],
+            _ => scenario.releases.compared(),
         };
-        (cluster, releases)
+        (scenario, releases)
     }
 }

@@ -1,5 +1,6 @@
-//! What is kept outside of the page while it runs: its runs as the text of their files, the one on
-//! the screen first. If the page breaks off, the next one replays them.
+//! The *journal*: the text in which browser storage keeps all runs, so that the page can replay
+//! them after a reload or a crash. It has a *section* for each run, the current run first. A
+//! section has the run's kind, its bookmarks, and its run file.
 //!
 //! ```text
 //! == regionscope runs 2
@@ -44,15 +45,17 @@ pub(crate) struct Section {
 }
 
 impl Section {
+    /// Writes a run's section: the line for its kind, a line for each bookmark, and its run file.
     pub(super) fn of(run: &SavedRun) -> Section {
         let mut body = kind_line(run.kind).to_owned();
-        for Bookmark { at, name } in run.bookmarks.iter() {
-            body.push_str(&format!("{BOOKMARK}{} {name}\n", at.0));
+        for Bookmark { at: Millis(ms), name } in run.bookmarks.iter() {
+            body.push_str(&format!("{BOOKMARK}{ms} {name}\n"));
         }
         body.extend(run.file.lines().flat_map(|line| [line, "\n"]));
         Section { number: run.number, body }
     }
 
+    /// The run's kind, as the section's first line states it.
     pub(super) fn kind(&self) -> RunKind {
         let mut marked = [RunKind::Untouched, RunKind::Viewed].into_iter();
         marked.find(|kind| self.body.starts_with(kind_line(*kind))).unwrap_or(RunKind::Own)
@@ -71,6 +74,7 @@ pub(super) struct Unreadable {
     pub(super) reason: Text,
 }
 
+/// The line with which the section of such a run begins. An own run has none.
 fn kind_line(kind: RunKind) -> &'static str {
     match kind {
         RunKind::Untouched => UNTOUCHED,
@@ -89,13 +93,16 @@ pub(super) fn join(sections: impl Iterator<Item = Section>) -> String {
     if text.is_empty() { text } else { format!("{HEADER}\n{text}") }
 }
 
-/// The sections of a journal of any version. Text before the first run is a section, too.
+/// Splits a journal of any version into its sections. Text before the first run is a section, too,
+/// so that a damaged journal loses nothing.
 pub(super) fn split(text: &str) -> Vec<Section> {
     let migrated = migration::journal(text);
     let text = migrated.as_deref().unwrap_or(text);
+
+    let header_lines = usize::from(is_journal(text));
     let mut sections = Vec::new();
     let mut current = Section { number: 0, body: String::new() };
-    for line in text.lines().skip(usize::from(is_journal(text))) {
+    for line in text.lines().skip(header_lines) {
         match line.strip_prefix(RUN).and_then(|number| number.parse().ok()) {
             Some(number) => {
                 sections.push(current);
@@ -111,7 +118,8 @@ pub(super) fn split(text: &str) -> Vec<Section> {
 
 /// The runs of a journal, and the sections that cannot be read.
 pub(super) fn read(text: &str) -> (Vec<SavedRun>, Vec<Unreadable>) {
-    let (mut runs, mut unreadable) = (Vec::new(), Vec::new());
+    let mut runs = Vec::new();
+    let mut unreadable = Vec::new();
     for section in split(text) {
         match read_one(&section) {
             Ok(run) => runs.push(run),
@@ -121,17 +129,24 @@ pub(super) fn read(text: &str) -> (Vec<SavedRun>, Vec<Unreadable>) {
     (runs, unreadable)
 }
 
+/// Parses a section into its run, or returns why it cannot be read.
 fn read_one(section: &Section) -> Result<SavedRun, Text> {
-    let (number, kind) = (section.number, section.kind());
+    let number = section.number;
+    let kind = section.kind();
+
+    // The bookmarks stand between the line for the kind and the run file.
     let mut file = &section.body[kind_line(kind).len()..];
     let mut bookmarks = Vec::new();
-    while let Some((line, rest)) = file.strip_prefix(BOOKMARK).and_then(|it| it.split_once('\n')) {
+    while let Some(after_prefix) = file.strip_prefix(BOOKMARK)
+        && let Some((line, rest)) = after_prefix.split_once('\n')
+    {
         file = rest;
-        let (at, name) = line.split_once(' ').unwrap_or((line, ""));
-        let at = Millis(at.parse().map_err(|_| word("runs-damaged"))?);
+        let (ms, name) = line.split_once(' ').unwrap_or((line, ""));
+        let at = Millis(ms.parse().map_err(|_| word("runs-damaged"))?);
         bookmarks.push(Bookmark { at, name: name.to_owned() });
     }
-    // A text that is cut above its commands could pass for a scenario file.
+
+    // A run file that is cut off before its inputs would pass for a scenario file.
     if !file.contains("\nrun\n") {
         return Err(word("runs-damaged"));
     }

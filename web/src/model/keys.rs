@@ -1,8 +1,8 @@
-//! What keys do outside of fields, and where the arrow keys lead within the picture.
+//! The keyboard shortcuts, and the navigation with arrow keys within the picture.
 
 use super::{BookmarkMsg, BranchMsg, GraphMsg, Mode, Msg, ScreenMsg, Seek, Sheet, Unit, Way};
 
-/// A key that was pressed where it has no meaning of its own.
+/// A key that was pressed outside of any field or control that handles it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Keystroke {
     /// The browser's name for it.
@@ -13,8 +13,9 @@ pub(crate) struct Keystroke {
     pub(crate) is_full_screen: bool,
 }
 
-/// The message of a key. `shortcuts` enables the keys of one character.
-pub(crate) fn key_msg(stroke: &Keystroke, mode: Mode, shortcuts: bool) -> Option<Msg> {
+/// The message for a keystroke, or `None` to leave the key to the browser. `has_shortcuts` enables
+/// the shortcuts of a single character.
+pub(crate) fn key_msg(stroke: &Keystroke, mode: Mode, has_shortcuts: bool) -> Option<Msg> {
     let key = stroke.key.as_str();
     if stroke.with_control {
         return match key {
@@ -24,26 +25,29 @@ pub(crate) fn key_msg(stroke: &Keystroke, mode: Mode, shortcuts: bool) -> Option
             _ => None,
         };
     }
-    // In a small or zoomed window, the playground scrolls.
-    let scrolls = matches!(mode, Mode::Playground | Mode::Course) && !stroke.is_full_screen;
+
+    // In a small or zoomed window, these pages scroll, and need the keys for that.
+    let may_scroll = matches!(mode, Mode::Playground | Mode::Course) && !stroke.is_full_screen;
     match key {
         "PageUp" | "PageDown" if mode == Mode::Embed => Some(ScreenMsg::Leave.into()),
+        // An embedded cluster has no steps, bookmarks, history or filter.
         "n" | "b" | "h" | "/" if mode == Mode::Embed => None,
-        "PageUp" | "PageDown" | "Home" | "End" if scrolls => None,
+        "PageUp" | "PageDown" | "Home" | "End" if may_scroll => None,
         "ArrowLeft" => go(Unit::Event, Way::Back),
         "ArrowRight" => go(Unit::Event, Way::Forth),
-        "ArrowUp" | "ArrowDown" if !scrolls => Some(Msg::Graph(GraphMsg::FocusPicture)),
+        "ArrowUp" | "ArrowDown" if !may_scroll => Some(Msg::Graph(GraphMsg::FocusPicture)),
         // Presentation remotes send these two.
         "PageDown" => Some(Msg::Step(None)),
         "PageUp" => go(Unit::Command, Way::Back),
         "Escape" => Some(ScreenMsg::Escape.into()),
         "Home" => Some(Msg::Seek(Seek::Moment(sim::Millis::ZERO))),
         "End" => Some(Msg::Seek(Seek::Now)),
-        _ if shortcuts => character_msg(key),
+        _ if has_shortcuts => character_msg(key),
         _ => None,
     }
 }
 
+/// The message for a shortcut of a single character. A digit selects a speed.
 fn character_msg(key: &str) -> Option<Msg> {
     match key {
         " " => Some(Msg::TogglePlay),
@@ -60,19 +64,20 @@ fn character_msg(key: &str) -> Option<Msg> {
         "/" => Some(Msg::Graph(GraphMsg::FocusFilter)),
         "?" => Some(Msg::Sheet(Some(Sheet::Keys))),
         "1" | "2" | "3" | "4" | "5" | "6" | "7" | "8" => {
-            key.parse().ok().map(|nth: usize| Msg::SetSpeed(nth - 1))
+            key.parse().ok().map(|digit: usize| Msg::SetSpeed(digit - 1))
         }
         _ => None,
     }
 }
 
-fn go(unit: Unit, way: Way) -> Option<Msg> {
-    Some(Msg::Seek(Seek::Go(unit, way)))
+fn go(unit: Unit, direction: Way) -> Option<Msg> {
+    Some(Msg::Seek(Seek::Go(unit, direction)))
 }
 
 /// A point in the window, or a direction.
 pub(crate) type Point = (i32, i32);
 
+/// The direction of an arrow key, as a unit vector in which y grows downwards.
 pub(crate) fn direction(key: &str) -> Option<Point> {
     match key {
         "ArrowLeft" => Some((-1, 0)),
@@ -83,15 +88,27 @@ pub(crate) fn direction(key: &str) -> Option<Point> {
     }
 }
 
-/// The index of the next point in a direction. Points in the same row or column come first, so that
-/// one walks along a Region past the stores that have no member of it.
-pub(crate) fn next_point(points: &[Point], from: Point, (dx, dy): Point) -> Option<usize> {
+/// The index of the nearest point in a direction. Points in the same row or column come first, so
+/// that an arrow key moves along a Region, past the stores that have no replica of it.
+pub(crate) fn next_point(
+    points: &[Point],
+    (from_x, from_y): Point,
+    (dx, dy): Point,
+) -> Option<usize> {
     /// Points this many pixels apart still count as aligned.
     const TOLERANCE: i32 = 5;
-    let ranked = points.iter().enumerate().filter_map(|(index, (x, y))| {
-        let (x, y) = (x - from.0, y - from.1);
-        let (ahead, aside) = (x * dx + y * dy, (x * dy + y * dx).abs());
-        (TOLERANCE < ahead).then_some((TOLERANCE < aside, ahead + 3 * aside, index))
+    /// How much more a sideways distance counts than one in the direction.
+    const SIDEWAYS_WEIGHT: i32 = 3;
+
+    let candidates = points.iter().enumerate().filter_map(|(index, (x, y))| {
+        let (offset_x, offset_y) = (x - from_x, y - from_y);
+        let ahead = offset_x * dx + offset_y * dy;
+        let sideways = (offset_x * dy + offset_y * dx).abs();
+        if ahead <= TOLERANCE {
+            return None;
+        }
+        let is_off_line = sideways > TOLERANCE;
+        Some((is_off_line, ahead + SIDEWAYS_WEIGHT * sideways, index))
     });
-    ranked.min().map(|(.., index)| index)
+    candidates.min().map(|(.., index)| index)
 }

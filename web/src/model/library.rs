@@ -1,4 +1,5 @@
-//! The part of the app that is fetched: the Chinese texts, and the scenarios beyond the tour.
+//! The *library*: the part of the app that is downloaded separately. It has the Chinese texts, and
+//! the scenarios beyond the tour.
 //!
 //! Only a first visit of the English front page starts without it; `public/start.js` decides that.
 //! A message that may need it then waits until it has arrived.
@@ -19,7 +20,8 @@ pub(crate) enum LibraryMsg {
 /// Hands the content of `library.txt` to the crates that it belongs to. Each of its files is a form
 /// feed, the file's name on a line, and its content.
 pub(crate) fn unpack(packed: &'static str) {
-    let (mut chinese, mut scenarios) = (String::new(), Vec::new());
+    let mut chinese = String::new();
+    let mut scenarios = Vec::new();
     for (name, content) in packed.split('\u{c}').filter_map(|file| file.split_once('\n')) {
         if let Some(name) = name.strip_suffix(".scn") {
             scenarios.push((name, content));
@@ -32,7 +34,7 @@ pub(crate) fn unpack(packed: &'static str) {
 }
 
 impl Msg {
-    /// Whether it may need the library. The tour and free play in English do not.
+    /// Whether handling the message may need the library. The tour and free play in English do not.
     pub(super) fn needs_library(&self) -> bool {
         match self {
             Msg::Prefer(Preference::Lang(lang)) => *lang != Lang::En,
@@ -81,6 +83,7 @@ impl Msg {
 }
 
 impl Model {
+    /// Handles the library's download. Once it has arrived, sends the messages that waited for it.
     pub(super) fn use_library(&mut self, msg: LibraryMsg) -> Update {
         let mut effects = Vec::new();
         self.notice.take_if(|notice| *notice == Notice::LibraryMissing);

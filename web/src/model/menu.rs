@@ -1,44 +1,59 @@
-//! The context menu: whose it is, what it offers, and what in it is pointed at.
+//! The context menu of an entity (a store, Region, peer, table or PD) or of the whole cluster. It
+//! first offers the quick actions that fit the entity's state, and all others under "More".
 
 use std::rc::Rc;
 
-use scenario::{Request, Target};
+use scenario::Request;
 use sim::{RegionId, StoreId};
 use view::control::actions::{Action, name_of};
 use view::control::zones;
 use view::guide::{Choice, Kind, fitting, fitting_group, stores_name};
-use view::{EntityRef, Lang};
+use view::{ClusterView, EntityRef, Lang};
 
-use super::console::{Entry, names_in};
-use super::inspect::{Asked, SideMsg};
-use super::overlays::Go;
-use super::palette::Palette;
-use super::{Mode, Model, Update};
+use super::Submission;
+use super::console::Entry;
+use super::inspect::Asked;
+use super::overlays::{Go, OverlayContext, Overlays};
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum MenuMsg {
-    /// Open it for a thing, or for the whole cluster: at a point, or where the thing is.
+    /// Open the menu of an entity, or of the whole cluster: at a point, or else at the entity.
     Open(Option<EntityRef>, Option<(i32, i32)>),
+    /// Open the menu of the selected entity.
     OpenHeld,
     Close,
+    /// Move the highlight.
     Go(Go),
+    /// Highlight the item at this index.
     Point(usize),
-    /// Point at the next one that begins with what was typed.
+    /// Highlight the next item that begins with the typed letters.
     Type(String),
-    /// Do this one, or the one that is pointed at.
+    /// Choose the item at this index, or else the highlighted one.
     Choose(Option<usize>),
-    /// Close it, and show the causes of its refusal.
+    /// Close the menu, and show the causes of the refusal in it.
     Explain(Asked),
 }
 
-/// Where a menu was asked for.
+/// What the rest of the page has to do after a menu's message. The last four close the menu.
+pub(super) enum MenuRequest {
+    /// The message has changed nothing.
+    Ignore,
+    Redraw,
+    Select(EntityRef),
+    Close,
+    Explain(Asked),
+    OpenRegion(RegionId),
+    Submit(Submission),
+}
+
+/// Where the visitor clicked, and so where a menu or a note opens.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Place {
     /// The point of the click.
     pub(crate) at: Option<(i32, i32)>,
     /// The ID of the button that it opens at, if there is no point.
     pub(crate) button: Option<String>,
-    /// The cluster whose picture was clicked.
+    /// The index of the cluster whose picture was clicked.
     pub(crate) world: usize,
 }
 
@@ -48,7 +63,7 @@ pub(crate) struct Note {
     /// The command that was refused, and the tool's answer.
     pub(crate) refused: Option<(String, String)>,
     pub(crate) text: String,
-    /// What "Why?" asks.
+    /// The question of the note's *Why?* button.
     pub(crate) asked: Option<Asked>,
 }
 
@@ -57,12 +72,12 @@ impl Note {
         Note { text: text.to_owned(), ..Note::default() }
     }
 
-    /// A refused click. The note names no command to type: the page may have no console, and if it
-    /// has one, the refusal stands there in full.
+    /// The note for a console entry that refuses a click. It names no command to type: the page may
+    /// have no console, and if it has one, the refusal stands there in full.
     pub(super) fn of(entry: &Entry, lang: Lang) -> Note {
         Note {
             refused: Some((entry.line.clone(), entry.text.clone())),
-            text: entry.right.map(|right| right.text(false, lang)).unwrap_or_default(),
+            text: entry.right.map(|hint| hint.text(false, lang)).unwrap_or_default(),
             asked: entry.asked,
         }
     }
@@ -73,26 +88,31 @@ pub(crate) struct Menu {
     /// `None` for the menu of the whole cluster.
     pub(crate) thing: Option<EntityRef>,
     pub(crate) name: String,
-    /// What it offers: the fitting actions, or under "More" all of them by group.
+    /// The quick actions, or under "More" all actions by group.
     pub(crate) items: Rc<[Item]>,
     pub(crate) place: Place,
     pub(crate) note: Option<Note>,
+    /// The index of the highlighted item.
     pub(crate) active: usize,
-    /// What was typed to find an item.
+    /// The letters that were typed to find an item.
     typed: String,
 }
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Item {
+    /// A quick action that fits the entity's state.
     Fitting(Choice),
-    /// The chosen action in one zone.
+    /// The previously chosen action, in one zone.
     InZone(Choice),
-    /// Opens the chosen action in the palette, to be changed.
+    /// Opens the previously chosen action in the palette, to be edited.
     Edit(Action, &'static str),
+    /// Shows a Region enlarged.
     Open(RegionId, &'static str),
+    /// Shows all actions.
     More(&'static str),
+    /// One of the actions under "More".
     Act(Action),
-    /// The menu of another thing.
+    /// Opens the menu of a related entity.
     Turn(Option<EntityRef>, String),
 }
 
@@ -118,7 +138,7 @@ impl Item {
         }
     }
 
-    /// Its command, if a zone has to be chosen for it first.
+    /// The item's command, if the visitor has to choose a zone for it first.
     pub(crate) fn needs_zone(&self) -> Option<&Request> {
         let request = match self {
             Item::Fitting(choice) if choice.requests.len() == 1 => &choice.requests[0],
@@ -135,227 +155,256 @@ impl Item {
     }
 }
 
-impl Model {
-    pub(super) fn use_menu(&mut self, msg: MenuMsg) -> Update {
-        let world = if let Target::One(world) = self.target() { world } else { 0 };
-        let place = |at| Place { at, button: None, world };
-        match msg {
-            MenuMsg::Open(thing, at) => self.open_menu(thing, place(at)),
-            MenuMsg::OpenHeld => self.open_menu(self.selected, place(None)),
-            MenuMsg::Explain(asked) => {
-                self.close_menu();
-                return self.use_side(SideMsg::RequestKind(asked, "worlds".into()));
+impl Overlays {
+    /// Handles a message of the context menu, and returns what the rest of the page has to do.
+    pub(super) fn update_menu(&mut self, msg: MenuMsg, context: &OverlayContext) -> MenuRequest {
+        let place = |point| Place { at: point, button: None, world: context.cluster() };
+        match (msg, &mut self.menu) {
+            (MenuMsg::Open(entity, point), _) => {
+                return self.open_menu(entity, place(point), context);
             }
-            MenuMsg::Close => self.close_menu(),
-            MenuMsg::Choose(item) => return self.choose_item(item),
-            MenuMsg::Go(go) => self.point(|menu| go.from(menu.active, menu.items.len())),
-            MenuMsg::Point(item) => self.point(|_| item),
-            MenuMsg::Type(text) => {
-                if let Some(menu) = &mut self.overlays.menu {
-                    menu.type_ahead(&text);
-                }
+            (MenuMsg::OpenHeld, _) => {
+                return self.open_menu(context.selected, place(None), context);
             }
+            (MenuMsg::Explain(question), _) => return MenuRequest::Explain(question),
+            (MenuMsg::Close, _) => return MenuRequest::Close,
+            (MenuMsg::Choose(index), _) => return self.choose_item(index, context),
+            (MenuMsg::Go(movement), Some(menu)) => {
+                menu.highlight(movement.apply(Some(menu.active), menu.items.len()));
+            }
+            (MenuMsg::Point(index), Some(menu)) => menu.highlight(index),
+            (MenuMsg::Type(letters), Some(menu)) => menu.type_ahead(&letters),
+            (MenuMsg::Go(_) | MenuMsg::Point(_) | MenuMsg::Type(_), None) => {}
         }
-        Update::redraw()
+        MenuRequest::Redraw
     }
 
-    fn point(&mut self, to: impl FnOnce(&Menu) -> usize) {
-        if let Some(menu) = &mut self.overlays.menu {
-            menu.active = to(menu).min(menu.items.len().saturating_sub(1));
-            menu.typed.clear();
+    /// Opens the menu of an entity with its quick actions, and asks for the entity to be selected.
+    pub(super) fn open_menu(
+        &mut self,
+        entity: Option<EntityRef>,
+        place: Place,
+        context: &OverlayContext,
+    ) -> MenuRequest {
+        let view = context.view(place.world);
+        let lang = context.lang;
+        let quick_actions = fitting(view, entity, context.allowed, lang);
+        let mut items: Vec<Item> = quick_actions.into_iter().map(Item::Fitting).collect();
+        if let Some(region) = entity.and_then(EntityRef::region)
+            && Some(region) != context.open_region
+        {
+            items.push(Item::Open(region, lang.text("guide-open-region")));
         }
-    }
-
-    /// Opens the menu of a part of the cluster, with its fitting actions.
-    pub(super) fn open_menu(&mut self, thing: Option<EntityRef>, place: Place) {
-        let (view, lang) = (self.world(place.world), self.lang);
-        let choices = fitting(view, thing, self.allowed, lang);
-        let mut items = Vec::from_iter(choices.into_iter().map(Item::Fitting));
-        let closed =
-            thing.and_then(EntityRef::region).filter(|it| Some(*it) != self.viewing.scene.region());
-        items.extend(closed.map(|region| Item::Open(region, lang.text("guide-open-region"))));
-        if self.all_items(thing).iter().any(|item| matches!(item, Item::Act(_))) {
+        if all_items(entity, context).iter().any(|item| matches!(item, Item::Act(_))) {
             items.push(Item::More(lang.text("guide-more")));
         }
-        let name = name_of(view, thing, lang);
-        if thing.is_some() && self.selected != thing {
-            self.selected = thing;
-            self.follow();
+        self.show_menu(entity, name_of(view, entity, lang), items, place, lang);
+
+        match entity {
+            Some(entity) if Some(entity) != context.selected => MenuRequest::Select(entity),
+            Some(_) | None => MenuRequest::Redraw,
         }
-        self.show_menu(thing, name, items, place);
     }
 
-    /// Opens the menu of a zone or a folded card, which lists its stores.
-    pub(super) fn open_group_menu(&mut self, stores: &[StoreId], place: Place) {
-        let (view, lang) = (self.world(place.world), self.lang);
-        let choices = fitting_group(view, stores, self.allowed, lang).into_iter();
-        let turn = |&id| Item::Turn(Some(EntityRef::Store(id)), stores_name(view, &[id], lang));
-        let items = choices.map(Item::Fitting).chain(stores.iter().map(turn)).collect();
-        self.show_menu(None, stores_name(view, stores, lang), items, place);
+    /// Opens the menu of a zone or of a card for several stores: their common quick actions, and a
+    /// submenu for each store.
+    pub(super) fn open_group_menu(
+        &mut self,
+        stores: &[StoreId],
+        place: Place,
+        context: &OverlayContext,
+    ) {
+        let view = context.view(place.world);
+        let lang = context.lang;
+        let quick_actions = fitting_group(view, stores, context.allowed, lang);
+        let mut items: Vec<Item> = quick_actions.into_iter().map(Item::Fitting).collect();
+        for &store in stores {
+            items
+                .push(Item::Turn(Some(EntityRef::Store(store)), stores_name(view, &[store], lang)));
+        }
+        self.show_menu(None, stores_name(view, stores, lang), items, place, lang);
     }
 
+    /// Opens a menu of just these quick actions.
     pub(super) fn show_choices(
         &mut self,
-        name: &str,
-        choices: Vec<Choice>,
+        title: &str,
+        actions: Vec<Choice>,
         place: Place,
-    ) -> Update {
-        self.show_menu(None, name.into(), choices.into_iter().map(Item::Fitting).collect(), place);
-        Update::redraw()
+        lang: Lang,
+    ) {
+        let items = actions.into_iter().map(Item::Fitting).collect();
+        self.show_menu(None, title.into(), items, place, lang);
     }
 
-    pub(super) fn show_note(&mut self, name: String, note: Note, place: Place) -> Update {
-        self.overlays.menu = Some(Menu { name, place, note: Some(note), ..Menu::default() });
-        Update::redraw()
+    pub(super) fn show_note(&mut self, title: String, note: Note, place: Place) {
+        self.menu = Some(Menu { name: title, place, note: Some(note), ..Menu::default() });
     }
 
+    /// Shows a menu in place of any open overlay. An empty menu says that nothing can be done.
     fn show_menu(
         &mut self,
-        thing: Option<EntityRef>,
-        name: String,
+        entity: Option<EntityRef>,
+        title: String,
         items: Vec<Item>,
         place: Place,
+        lang: Lang,
     ) {
-        // What makes no sense now is offered with its reason, and not pointed at.
-        let active = items.iter().position(Item::is_possible).unwrap_or_default();
-        let note = items.is_empty().then(|| Note::plain(self.lang.text("bar-nothing")));
-        let (items, typed) = (items.into(), String::new());
-        self.overlays.palette = None;
-        self.overlays.menu = Some(Menu { thing, name, items, place, note, active, typed });
+        self.palette = None;
+        self.menu = Some(Menu {
+            thing: entity,
+            name: title,
+            // A disabled item is listed with its reason, but not highlighted.
+            active: items.iter().position(Item::is_possible).unwrap_or_default(),
+            note: items.is_empty().then(|| Note::plain(lang.text("bar-nothing"))),
+            items: items.into(),
+            place,
+            typed: String::new(),
+        });
     }
 
-    /// Closes the menu. A selection outlasts it only in the lab, whose inspectors show it.
-    fn close_menu(&mut self) {
-        self.overlays.menu = None;
-        self.selected = self.selected.filter(|_| self.mode == Mode::Lab);
-    }
-
-    /// What "More" shows. Queries and waits need the lab's console.
-    fn all_items(&self, thing: Option<EntityRef>) -> Vec<Item> {
-        let is_lab = self.mode == Mode::Lab;
-        let mut actions = self.actions_on(thing);
-        actions.retain(|it| Kind::of(&it.request).map_or(is_lab, |kind| self.allowed.has(kind)));
-        for action in actions.iter_mut().filter(|_| !is_lab) {
-            action.label = action.label.trim_end_matches('…').to_owned();
+    /// Returns a button's quick action for submission. If the action needs a zone, opens the menu
+    /// of zones instead, and returns `None`.
+    pub(super) fn prepare_click(
+        &mut self,
+        action: Choice,
+        place: Place,
+        context: &OverlayContext,
+    ) -> Option<Submission> {
+        if self.ask_for_zone(&Item::Fitting(action.clone()), &place, context) {
+            return None;
         }
-        let others = self.beside(thing).into_iter();
-        let turns = others.map(|other| Item::Turn(other, name_of(self.world(0), other, self.lang)));
-        actions.into_iter().map(Item::Act).chain(turns).collect()
+        Some(Submission::Click { requests: action.requests, only: None, place })
     }
 
-    /// The things whose menus can be turned to.
-    fn beside(&self, thing: Option<EntityRef>) -> Vec<Option<EntityRef>> {
-        let matrix = &self.world(0).matrix;
-        let table = thing
-            .and_then(EntityRef::region)
-            .and_then(|region| matrix.row(region)?.table.clone())
-            .and_then(|name| self.world(0).tables.iter().find(|table| table.name == name))
-            .map(|table| EntityRef::Table(table.id));
-        let mut others = Vec::new();
-        if let Some(EntityRef::Peer(region, store)) = thing {
-            others.extend([Some(EntityRef::Region(region)), Some(EntityRef::Store(store))]);
-        }
-        others.extend(table.map(Some));
-        others.extend([Some(EntityRef::Pd), None].into_iter().filter(|other| *other != thing));
-        others
-    }
-
-    /// Runs the only choice of a button, or first asks for its zone.
-    pub(super) fn run_choice(&mut self, choice: Choice, place: Place) -> Update {
-        if self.ask_for_zone(&Item::Fitting(choice.clone()), &place) {
-            return Update::redraw();
-        }
-        self.run_requests(choice.requests, None, place)
-    }
-
-    /// Shows the menu of zones, if the item needs one. Returns whether it does.
-    fn ask_for_zone(&mut self, item: &Item, place: &Place) -> bool {
-        let (view, lang) = (self.world(place.world), self.lang);
-        let choices = item.needs_zone().and_then(|request| zones::choices(view, request, lang));
-        let Some(choices) = choices else { return false };
-        let mut items = Vec::from_iter(choices.into_iter().map(Item::InZone));
-        if let (Item::Act(action), Mode::Lab) = (item, self.mode) {
+    /// Opens the menu of zones if the item needs one. Returns whether it has.
+    fn ask_for_zone(&mut self, item: &Item, place: &Place, context: &OverlayContext) -> bool {
+        let lang = context.lang;
+        let Some(request) = item.needs_zone() else { return false };
+        let Some(per_zone) = zones::choices(context.view(place.world), request, lang) else {
+            return false;
+        };
+        let mut items: Vec<Item> = per_zone.into_iter().map(Item::InZone).collect();
+        if context.is_lab
+            && let Item::Act(action) = item
+        {
             items.push(Item::Edit(action.clone(), lang.text("zone-edit")));
         }
-        let name = item.label().trim_end_matches('…').to_owned();
-        self.show_menu(None, name, items, place.clone());
+        let title = item.label().trim_end_matches('…').to_owned();
+        self.show_menu(None, title, items, place.clone(), lang);
         true
     }
 
-    fn choose_item(&mut self, item: Option<usize>) -> Update {
+    /// Chooses the open menu's item at `index`, or else the highlighted one.
+    fn choose_item(&mut self, index: Option<usize>, context: &OverlayContext) -> MenuRequest {
+        let Some(menu) = &self.menu else { return MenuRequest::Ignore };
         // Another run with fewer clusters may have been opened since.
-        let is_current = |menu: &&Menu| menu.place.world < self.frame.worlds.len();
-        let Some(menu) = self.overlays.menu.as_ref().filter(is_current) else {
-            return Update::nothing();
-        };
-        let (thing, name, place) = (menu.thing, menu.name.clone(), menu.place.clone());
-        let Some(item) = menu.items.get(item.unwrap_or(menu.active)).cloned() else {
-            return Update::nothing();
-        };
-        if self.ask_for_zone(&item, &place) {
-            return Update::redraw();
+        if menu.place.world >= context.frame.worlds.len() {
+            return MenuRequest::Ignore;
         }
-        match item {
-            Item::Edit(action, _) => {
-                self.close_menu();
-                return self.act(action);
-            }
-            Item::Fitting(choice) | Item::InZone(choice) => {
-                self.close_menu();
-                return self.run_requests(choice.requests, choice.only.map(|_| place.world), place);
-            }
-            Item::Open(region, _) => {
-                self.close_menu();
-                self.open_region(region);
-            }
-            Item::More(_) => self.show_menu(thing, name, self.all_items(thing), place),
-            Item::Turn(thing, _) => self.open_menu(thing, place),
-            Item::Act(action) if action.idle.is_some() => {}
-            Item::Act(action) => {
-                self.close_menu();
-                // Only the lab asks for values. Elsewhere the command runs as the menu shows it.
-                let asks = action.edit.is_some() && self.mode == Mode::Lab;
-                return match Kind::of(&action.request).is_some() && !asks {
-                    true => self.run_requests(vec![action.request], None, place),
-                    false => self.act(action),
-                };
-            }
+        let Some(item) = menu.items.get(index.unwrap_or(menu.active)).cloned() else {
+            return MenuRequest::Ignore;
+        };
+        let Menu { thing: entity, name: title, place, .. } = menu.clone();
+        if self.ask_for_zone(&item, &place, context) {
+            return MenuRequest::Redraw;
         }
-        Update::redraw()
-    }
 
-    /// Does an action, or has the palette ask for what it lacks.
-    pub(super) fn act(&mut self, action: Action) -> Update {
-        let line = action.request.to_string();
-        match action.edited_part(&line) {
-            None => self.choose(action.request),
-            Some(part) => {
-                let names = names_in(self.world(0));
-                self.overlays.palette = Some(Palette::asking(action.label, line, part, &names));
-                Update::redraw()
+        match item {
+            Item::Fitting(action) | Item::InZone(action) => {
+                let only = action.only.is_some().then_some(place.world);
+                MenuRequest::Submit(Submission::Click { requests: action.requests, only, place })
             }
+            Item::Open(region, _) => MenuRequest::OpenRegion(region),
+            Item::More(_) => {
+                self.show_menu(entity, title, all_items(entity, context), place, context.lang);
+                MenuRequest::Redraw
+            }
+            Item::Turn(other, _) => self.open_menu(other, place, context),
+            Item::Act(action) if action.idle.is_some() => MenuRequest::Redraw,
+            Item::Act(action) if runs_as_click(&action, context) => {
+                let requests = vec![action.request];
+                MenuRequest::Submit(Submission::Click { requests, only: None, place })
+            }
+            Item::Act(action) | Item::Edit(action, _) => self
+                .prepare_request(action, context)
+                .map_or(MenuRequest::Close, MenuRequest::Submit),
         }
     }
 }
 
-impl Menu {
-    /// Points at the next item that begins with all that was typed, or with the last letter.
-    fn type_ahead(&mut self, text: &str) {
-        self.typed.push_str(&text.to_ascii_lowercase());
-        let find = |menu: &Menu, wanted: &str, from: usize| {
-            let length = menu.items.len();
-            let order = (0..length).map(|step| (from + step) % length);
-            let begins =
-                |at: &usize| menu.items[*at].label().to_ascii_lowercase().starts_with(wanted);
-            order.into_iter().find(begins)
+/// Whether an action runs just as the menu shows it. Queries and waits count as typed instead, and
+/// the lab lets the visitor edit an action's value first.
+fn runs_as_click(action: &Action, context: &OverlayContext) -> bool {
+    let asks_for_value = context.is_lab && action.edit.is_some();
+    Kind::of(&action.request).is_some() && !asks_for_value
+}
+
+/// The items under "More": all allowed actions on an entity, then the menus of related entities.
+fn all_items(entity: Option<EntityRef>, context: &OverlayContext) -> Vec<Item> {
+    let mut items = Vec::new();
+    for mut action in context.actions_on(entity) {
+        let is_allowed = match Kind::of(&action.request) {
+            Some(kind) => context.allowed.has(kind),
+            // Queries and waits need the lab's console.
+            None => context.is_lab,
         };
-        let whole = find(self, &self.typed, self.active);
-        let found = whole.or_else(|| {
-            self.typed = text.to_ascii_lowercase();
-            find(self, &self.typed, self.active + 1)
-        });
-        if let Some(at) = found {
-            self.active = at;
+        if !is_allowed {
+            continue;
         }
+        // The ellipsis announces a form, which only the lab opens.
+        if !context.is_lab {
+            action.label = action.label.trim_end_matches('…').to_owned();
+        }
+        items.push(Item::Act(action));
+    }
+
+    let view = context.view(0);
+    for other in related_entities(entity, view) {
+        items.push(Item::Turn(other, name_of(view, other, context.lang)));
+    }
+    items
+}
+
+/// The entities to whose menus the menu of `entity` leads. `None` stands for the whole cluster.
+fn related_entities(entity: Option<EntityRef>, view: &ClusterView) -> Vec<Option<EntityRef>> {
+    let mut related = Vec::new();
+    if let Some(EntityRef::Peer(region, store)) = entity {
+        related.extend([Some(EntityRef::Region(region)), Some(EntityRef::Store(store))]);
+    }
+    if let Some(region) = entity.and_then(EntityRef::region)
+        && let Some(name) = view.matrix.row(region).and_then(|row| row.table.as_ref())
+        && let Some(table) = view.tables.iter().find(|table| table.name == *name)
+    {
+        related.push(Some(EntityRef::Table(table.id)));
+    }
+    related.extend([Some(EntityRef::Pd), None].into_iter().filter(|other| *other != entity));
+    related
+}
+
+impl Menu {
+    fn highlight(&mut self, index: usize) {
+        self.active = index.min(self.items.len().saturating_sub(1));
+        self.typed.clear();
+    }
+
+    /// Highlights the next item whose label begins with everything typed so far. If there is none,
+    /// starts a new search with just these `letters`.
+    fn type_ahead(&mut self, letters: &str) {
+        self.typed.push_str(&letters.to_ascii_lowercase());
+        let mut matching = self.find_typed(self.active);
+        if matching.is_none() {
+            self.typed = letters.to_ascii_lowercase();
+            matching = self.find_typed(self.active + 1);
+        }
+        self.active = matching.unwrap_or(self.active);
+    }
+
+    /// The first item from `start` on, wrapping around, whose label begins with the typed letters.
+    fn find_typed(&self, start: usize) -> Option<usize> {
+        let length = self.items.len();
+        (0..length)
+            .map(|offset| (start + offset) % length)
+            .find(|index| self.items[*index].label().to_ascii_lowercase().starts_with(&self.typed))
     }
 }

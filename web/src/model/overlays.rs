@@ -1,12 +1,19 @@
-//! Menus and the palette, and the actions that they offer.
+//! The overlays: the context menu and the command palette. At most one of them is open. They get an
+//! [`OverlayContext`], and return a request where the rest of the page has to act.
+
+use std::rc::Rc;
 
 use scenario::Target;
-use view::control::actions::{Action, actions_in, name_of};
-use view::{ClusterView, EntityRef};
+use sim::RegionId;
+use view::control::actions::{Action, actions_in};
+use view::guide::Allowed;
+use view::state::timeline::Frame;
+use view::{ClusterView, EntityRef, Lang};
 
+use super::console::names_in;
 use super::menu::{Menu, MenuMsg};
 use super::palette::{Palette, PaletteMsg};
-use super::{Model, Msg, Update};
+use super::{Msg, Submission};
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum OverlayMsg {
@@ -14,6 +21,7 @@ pub(crate) enum OverlayMsg {
     Palette(PaletteMsg),
 }
 
+/// A move of the highlight in a list, as the arrow keys, Home and End make it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Go {
     Next,
@@ -23,13 +31,14 @@ pub(crate) enum Go {
 }
 
 impl Go {
-    /// Where the step leads from `at` in a list of `length`, round and round.
-    pub(crate) fn from(self, at: usize, length: usize) -> usize {
-        match self {
-            Go::Next if at + 1 < length => at + 1,
-            Go::Next | Go::First => 0,
-            Go::Before if 0 < at => at - 1,
-            Go::Before | Go::Last => length.saturating_sub(1),
+    /// The index that this move reaches in a list of `length` items, wrapping around at both ends.
+    /// `current` is `None` if no item is highlighted yet.
+    pub(crate) fn apply(self, current: Option<usize>, length: usize) -> usize {
+        match (self, current) {
+            (Go::Next, Some(index)) if index + 1 < length => index + 1,
+            (Go::Next | Go::First, _) => 0,
+            (Go::Before, Some(index)) if index > 0 => index - 1,
+            (Go::Before | Go::Last, _) => length.saturating_sub(1),
         }
     }
 }
@@ -38,39 +47,69 @@ impl Go {
 pub(crate) struct Overlays {
     pub(crate) menu: Option<Menu>,
     pub(crate) palette: Option<Palette>,
-    /// What was chosen in the palette, newest first.
+    /// The keys of the entries that were last chosen in the palette, newest first.
     pub(crate) recent: Vec<String>,
 }
 
-impl Model {
-    /// Has what is open above the page speak the page's language.
-    pub(super) fn translate_overlays(&self) -> Option<Msg> {
-        let Overlays { menu, palette, .. } = &self.overlays;
-        let menu = menu.as_ref().map(|menu| MenuMsg::Open(menu.thing, menu.place.at).into());
-        menu.or(palette.as_ref().map(|palette| PaletteMsg::Input(palette.typed.clone()).into()))
+/// What the menus and the palette need to know about the rest of the page.
+pub(super) struct OverlayContext {
+    /// The views of all clusters at the shown moment.
+    pub(super) frame: Rc<Frame>,
+    /// The clusters that commands go to.
+    pub(super) target: Target,
+    pub(super) selected: Option<EntityRef>,
+    /// The Region that the picture shows enlarged.
+    pub(super) open_region: Option<RegionId>,
+    pub(super) allowed: Allowed,
+    pub(super) is_lab: bool,
+    pub(super) lang: Lang,
+}
+
+impl OverlayContext {
+    pub(super) fn view(&self, cluster: usize) -> &ClusterView {
+        &self.frame.worlds[cluster]
     }
 
-    pub(crate) fn use_overlays(&mut self, msg: OverlayMsg) -> Update {
-        match msg {
-            OverlayMsg::Menu(msg) => self.use_menu(msg),
-            OverlayMsg::Palette(msg) => self.use_palette(msg),
+    /// The index of the first cluster that commands go to.
+    pub(super) fn cluster(&self) -> usize {
+        match self.target {
+            Target::All => 0,
+            Target::One(cluster) => cluster,
         }
     }
 
-    pub(super) fn targeted(&self) -> Vec<&ClusterView> {
-        match self.target() {
+    /// All actions on an entity in the targeted clusters. `None` stands for the whole cluster.
+    pub(super) fn actions_on(&self, entity: Option<EntityRef>) -> Vec<Action> {
+        let views = match self.target {
             Target::All => self.frame.worlds.iter().collect(),
-            Target::One(world) => vec![self.world(world)],
+            Target::One(cluster) => vec![self.view(cluster)],
+        };
+        actions_in(&views, entity, self.lang)
+    }
+}
+
+impl Overlays {
+    /// The message that builds the open overlay again, such as after a change of language.
+    pub(super) fn rebuild_msg(&self) -> Option<Msg> {
+        if let Some(menu) = &self.menu {
+            return Some(MenuMsg::Open(menu.thing, menu.place.at).into());
         }
+        Some(PaletteMsg::Input(self.palette.as_ref()?.typed.clone()).into())
     }
 
-    /// What can be done to a thing in the worlds that a line is for.
-    pub(super) fn actions_on(&self, thing: Option<EntityRef>) -> Vec<Action> {
-        actions_in(&self.targeted(), thing, self.lang)
-    }
-
-    /// What the held thing is called; the cluster where nothing is held.
-    pub(crate) fn held_name(&self) -> String {
-        name_of(self.world(0), self.selected, self.lang)
+    /// Returns an action's request for submission. If the visitor has to fill in a value first,
+    /// opens its line in the palette instead, and returns `None`.
+    pub(super) fn prepare_request(
+        &mut self,
+        action: Action,
+        context: &OverlayContext,
+    ) -> Option<Submission> {
+        let line = action.request.to_string();
+        let Some(part) = action.edited_part(&line) else {
+            return Some(Submission::Request(action.request));
+        };
+        let names = names_in(context.view(0));
+        self.palette = Some(Palette::with_form(action.label, line, part, &names));
+        None
     }
 }

@@ -1,60 +1,74 @@
-//! How well a text fits what was typed.
+//! The fuzzy matching by which the command palette ranks its entries.
 
-/// How well `text` fits all of `words`, both in small letters: the more, the better. `None` if some
-/// word is not in it, not even as letters in this order.
+/// The scores of a typed word that occurs as a whole word, as the start of one, or inside one.
+const WHOLE_WORD_SCORE: i32 = 40;
+const WORD_START_SCORE: i32 = 32;
+const SUBSTRING_SCORE: i32 = 18;
+
+/// How well `text` matches all typed `words`, both in lower case. Higher is better. `None` if some
+/// word is not in the text, not even as letters with gaps.
 pub(super) fn score(words: &[&str], text: &str) -> Option<i32> {
+    const BYTES_PER_PENALTY_POINT: usize = 8;
+    const MAX_LENGTH_PENALTY: i32 = 12;
+    if words.is_empty() {
+        return Some(0);
+    }
+
     let mut total = 0;
     for word in words {
         total += one(word, text)?;
     }
-    // Of texts that fit alike, the short one.
-    let length = i32::try_from(text.len() / 8).unwrap_or(0).min(12);
-    Some(if words.is_empty() { 0 } else { total - length })
+    // Of two texts that match equally well, the shorter one wins.
+    let length_penalty = i32::try_from(text.len() / BYTES_PER_PENALTY_POINT).unwrap_or(0);
+    Some(total - length_penalty.min(MAX_LENGTH_PENALTY))
 }
 
+/// How well one typed word matches `text`: best as a whole word, and worst as letters with gaps.
 fn one(word: &str, text: &str) -> Option<i32> {
-    // Punctuation beyond ASCII stands in Chinese texts only, whose words nothing parts.
-    let parts_words = |c: char| c.is_ascii() && !c.is_ascii_alphanumeric();
-    let begins_a_word = |at: usize| text[..at].chars().next_back().is_none_or(parts_words);
-    let mut found = text.match_indices(word).map(|(at, _)| at).peekable();
-    if found.peek().is_some() {
-        let is_whole = |at: &usize| {
-            let after = text[at + word.len()..].chars().next();
-            begins_a_word(*at) && after.is_none_or(parts_words)
-        };
-        let places: Vec<usize> = found.collect();
-        let is_start = places.iter().any(|at| begins_a_word(*at));
-        let whole = places.iter().any(is_whole);
-        return Some(if whole {
-            40
-        } else if is_start {
-            32
-        } else {
-            18
-        });
+    const MIN_FUZZY_LETTERS: usize = 3;
+    // Only ASCII separates words: Chinese texts have no separators between theirs.
+    let is_separator = |c: char| c.is_ascii() && !c.is_ascii_alphanumeric();
+    let is_word_start = |index: &usize| text[..*index].chars().next_back().is_none_or(is_separator);
+    let is_word_end = |index: usize| text[index..].chars().next().is_none_or(is_separator);
+
+    let occurrences: Vec<usize> = text.match_indices(word).map(|(start, _)| start).collect();
+    if occurrences.iter().any(|start| is_word_start(start) && is_word_end(start + word.len())) {
+        return Some(WHOLE_WORD_SCORE);
     }
-    // Digits name things: 52894 is not 5…2…8…9…4.
+    if occurrences.iter().any(is_word_start) {
+        return Some(WORD_START_SCORE);
+    }
+    if !occurrences.is_empty() {
+        return Some(SUBSTRING_SCORE);
+    }
+
+    // A number is an ID, and must match without gaps.
     let has_digit = word.chars().any(|c| c.is_ascii_digit());
-    if has_digit || !word.is_ascii() || word.len() < 3 {
+    if has_digit || !word.is_ascii() || word.len() < MIN_FUZZY_LETTERS {
         return None;
     }
-    let first = word.chars().next()?;
-    let starts = text.match_indices(first).map(|(at, _)| at).filter(|at| begins_a_word(*at));
-    starts.filter_map(|from| scattered(word, &text[from..])).max()
+    let first_letter = word.chars().next()?;
+    let starts = text.match_indices(first_letter).map(|(start, _)| start).filter(is_word_start);
+    starts.filter_map(|start| scattered(word, &text[start..])).max()
 }
 
-/// How well the letters of `word` fit in their order from the start of `text`.
+/// The score of `word` if its letters occur in `text` in order, with few gaps between them.
 fn scattered(word: &str, text: &str) -> Option<i32> {
+    const BASE_SCORE: i32 = 10;
+    const GAP_PENALTY: i32 = 3;
+    const MAX_GAPS: i32 = 2;
+
     let mut letters = text.char_indices();
-    let mut last = None;
+    let mut previous_index = None;
     let mut gaps = 0;
     for wanted in word.chars() {
-        let (at, _) = letters.find(|(_, c)| *c == wanted)?;
-        gaps += i32::from(last.is_some_and(|last| last + 1 < at));
-        last = Some(at);
+        let (index, _) = letters.find(|(_, letter)| *letter == wanted)?;
+        if previous_index.is_some_and(|previous| index > previous + 1) {
+            gaps += 1;
+        }
+        previous_index = Some(index);
     }
-    // Letters scattered all over mean nothing.
-    (gaps <= 2).then_some(10 - 3 * gaps)
+    (gaps <= MAX_GAPS).then_some(BASE_SCORE - GAP_PENALTY * gaps)
 }
 
 #[cfg(test)]

@@ -1,4 +1,6 @@
-//! The scene as it moves: the drawing that it is on its way to, and the messages that fly over it.
+//! Animates the picture. A `Picture` is the layout of a scene, and a `Drawing` its shapes. When the
+//! drawing changes, a `Movement` leads from the old one to the new, while messages fly over both as
+//! dots. Start at [`Model::draw_scene`].
 
 use std::rc::Rc;
 
@@ -13,6 +15,7 @@ use view::state::timeline::Frame;
 
 use super::{Mode, Model, ViewForm};
 
+/// One frame of the picture, as the component draws it.
 #[derive(Clone, Default)]
 pub(crate) struct Shown {
     pub(crate) drawing: Rc<Drawing>,
@@ -26,19 +29,26 @@ impl PartialEq for Shown {
         // The browser moves the messages, so one that has only flown on needs no drawing.
         Rc::ptr_eq(&self.drawing, &other.drawing)
             && self.messages.len() == other.messages.len()
-            && self.messages.iter().zip(&other.messages).all(|(a, b)| a.is_like(b))
+            && self
+                .messages
+                .iter()
+                .zip(&other.messages)
+                .all(|(message, other_message)| message.is_like(other_message))
     }
 }
 
 #[derive(Default)]
 pub(crate) struct Pictures {
     picture: Option<Picture>,
+    /// The drawing of `picture`, at which the movement ends.
     target: Rc<Drawing>,
     movement: Option<Moving>,
+    /// The messages in flight, for each panel.
     traffic: Vec<Traffic>,
     source: Option<Source>,
 }
 
+/// A movement in progress.
 struct Moving {
     way: Movement,
     /// Its first frame and its tracks, if the browser can play it.
@@ -48,15 +58,17 @@ struct Moving {
     is_eventful: bool,
 }
 
-/// Everything that the picture was made from.
+/// Everything that the picture was made from. It is composed again only if some of this changes.
 struct Source {
     frame: Rc<Frame>,
     wishes: Wishes,
+    /// Whether the simulation at the shown moment was available, and not only its recorded views.
     has_detail: bool,
+    /// For each panel, the Raft entries that are still flying to a store.
     in_flight: Vec<Vec<(StoreId, u64)>>,
 }
 
-/// The inputs that only the visitor changes. They take effect at once.
+/// The picture's inputs that only the visitor changes. They take effect even during a movement.
 #[derive(PartialEq)]
 struct Wishes {
     scene: Scene,
@@ -86,19 +98,22 @@ impl Pictures {
 
     /// The stores that have a card of their own.
     pub(super) fn single_stores(&self) -> Vec<StoreId> {
-        let columns = self.picture.iter().flat_map(|it| &it.panels).flat_map(|it| &it.columns);
+        let panels = self.picture.iter().flat_map(|picture| &picture.panels);
+        let columns = panels.flat_map(|panel| &panel.columns);
         columns.filter(|column| column.stores.len() == 1).map(|column| column.stores[0]).collect()
     }
 
-    /// Moves on to a new drawing, or jumps there.
+    /// Makes `drawing` the target. With `may_move` a movement leads there, and otherwise the
+    /// picture jumps. `is_eventful` means that events have caused the change.
     fn show(&mut self, drawing: Drawing, may_move: bool, is_eventful: bool) {
         if !may_move {
             self.movement = None;
         } else if self.target.moves_to(&drawing) {
-            let half_way = self.movement.as_ref().map(Moving::frame);
-            let way = Movement::between(half_way.as_ref().unwrap_or(&self.target), &drawing);
-            let glide = way.tracks().map(|tracks| (Rc::new(way.frame(0.0)), tracks.into()));
-            self.movement = Some(Moving { way, glide, age_ms: 0.0, is_eventful });
+            // A movement that is interrupted continues from where it is.
+            let current = self.movement.as_ref().map(Moving::frame);
+            let path = Movement::between(current.as_ref().unwrap_or(&self.target), &drawing);
+            let glide = path.tracks().map(|tracks| (Rc::new(path.frame(0.0)), tracks.into()));
+            self.movement = Some(Moving { way: path, glide, age_ms: 0.0, is_eventful });
         }
         if drawing != *self.target {
             self.target = Rc::new(drawing);
@@ -112,6 +127,8 @@ impl Pictures {
         self.movement.take_if(|movement| movement.age_ms >= MOVEMENT_MS);
     }
 
+    /// The drawing to show now. If the browser can play the movement, this is the movement's first
+    /// frame with its tracks.
     fn frame(&self) -> (Rc<Drawing>, Option<Rc<[Track]>>) {
         match &self.movement {
             Some(Moving { glide: Some((first, tracks)), .. }) => {
@@ -130,10 +147,11 @@ impl Moving {
 }
 
 impl Model {
-    /// The frame of the scene, `wall_ms` after the last one. Without `has_motion`, states simply
-    /// follow each other.
+    /// Advances the picture by `wall_ms`, and returns what to draw. Without `has_motion`, one still
+    /// picture follows another.
     pub(crate) fn draw_scene(&mut self, wall_ms: f64, has_motion: bool) -> Shown {
-        let Some(size) = self.screen.scene_size().filter(|_| self.shows_scene()) else {
+        let size = if self.shows_scene() { self.screen.scene_size() } else { None };
+        let Some(size) = size else {
             self.pictures = Pictures::default();
             return Shown::default();
         };
@@ -145,57 +163,106 @@ impl Model {
         self.pictures.advance(wall_ms);
         self.compose_picture(size, has_motion && !self.playback.is_scrubbed);
         let (drawing, tracks) = self.pictures.frame();
+        let messages = self.message_dots(has_motion);
+        Shown { drawing, tracks, messages }
+    }
 
-        let Some(picture) = self.pictures.picture() else { return Shown::default() };
+    /// The dots of the messages in the picture: flying while time passes, and otherwise still.
+    fn message_dots(&self, has_motion: bool) -> Vec<Rc<Message>> {
+        let Some(picture) = self.pictures.picture() else { return Vec::new() };
         let is_playing = self.playback.clock.is_playing();
-        let dots_of = |(at, panel)| match self.pictures.traffic.get(at) {
+        let dots_of = |(index, panel)| match self.pictures.traffic.get(index) {
             Some(traffic) => Traffic::dots(traffic, panel, picture.scene.layers),
-            // The messages of one still picture after another would be a movement too.
+            // The messages of one still picture after another would look like motion, too.
             None if is_playing && !has_motion => Vec::new(),
             None => panel.messages.clone(),
         };
         let dots: Vec<Vec<Dot>> = picture.panels.iter().enumerate().map(dots_of).collect();
         let dots: Vec<&[Dot]> = dots.iter().map(Vec::as_slice).collect();
-        let messages = self.pictures.target.messages(&dots, self.lang);
-        Shown { messages: messages.into_iter().map(Rc::new).collect(), drawing, tracks }
+        self.pictures.target.messages(&dots, self.lang).into_iter().map(Rc::new).collect()
     }
 
     fn shows_scene(&self) -> bool {
-        self.view_form() == ViewForm::Picture && self.shows_run() && !self.is_concealed()
+        let activity = self.activity();
+        self.view_form() == ViewForm::Picture && activity.shows_run() && !activity.hides_cluster()
     }
 
     /// Moves the messages on. Returns whether they fly, which they do while time passes.
     fn fly_messages(&mut self, wall_ms: f64) -> bool {
         let mut traffic = std::mem::take(&mut self.pictures.traffic);
-        let is_playing = self.playback.clock.is_playing() && !self.runs.shown.is_replaying();
-        let (true, Some(run), Some(picture)) =
-            (is_playing, self.run_at(self.frame.at), self.pictures.picture())
-        else {
+        if !self.playback.clock.is_playing() || self.runs.shown.is_replaying() {
             return false;
-        };
+        }
+        let Some(run) = self.run_at(self.frame.at) else { return false };
+        let Some(picture) = self.pictures.picture() else { return false };
+
         traffic.resize_with(picture.panels.len(), Traffic::default);
         for (traffic, panel) in traffic.iter_mut().zip(&picture.panels) {
-            if let Some(world) = run.worlds().get(panel.cluster) {
-                traffic.advance(&world.cluster, wall_ms, panel, picture.scene.layers);
+            if let Some(simulated) = run.worlds().get(panel.cluster) {
+                traffic.advance(&simulated.cluster, wall_ms, panel, picture.scene.layers);
             }
         }
         self.pictures.traffic = traffic;
         true
     }
 
-    /// Composes the picture again if anything that it shows has changed.
+    /// Composes the picture again if anything that it shows has changed. With `may_move`, the
+    /// change is animated.
     fn compose_picture(&mut self, size: Size, may_move: bool) {
-        let (scene, old) = (&self.viewing.scene, self.pictures.source.as_ref());
         let run = self.run_at(self.frame.at);
         let mut in_flight = Vec::new();
-        if scene.region().is_some() {
+        if self.viewing.scene.region().is_some() {
             in_flight.extend(self.pictures.traffic.iter().map(Traffic::entries_in_flight));
         }
-        let is_same_state = old.is_some_and(|old| Rc::ptr_eq(&old.frame, &self.frame));
-        // The goals of an exercise take long to find, and depend on the state alone.
-        let wanted = match old {
+        let options = self.picture_options(size);
+
+        // With the same options, a new state waits for the end of a movement that events caused.
+        let old = self.pictures.source.as_ref();
+        if let Some(old) = old
+            && old.wishes == options
+        {
+            let is_same = Rc::ptr_eq(&old.frame, &self.frame)
+                && old.has_detail == run.is_some()
+                && old.in_flight == in_flight;
+            let is_eventful =
+                self.pictures.movement.as_ref().is_some_and(|moving| moving.is_eventful);
+            if is_same || may_move && is_eventful {
+                return;
+            }
+        }
+
+        let picture = self.compose(&options.clusters, &options.focus, size, run, &in_flight);
+        let mut drawing = Drawing::of(&picture, self.lang);
+        if options.is_scrubbing {
+            // Reuse the controls: they are half the elements, and nobody clicks them while dragging
+            // the timeline.
+            drawing.controls = self.pictures.target.controls.clone();
+        }
+
+        let event_count =
+            |frame: &Frame| frame.worlds.iter().map(|view| view.events).sum::<usize>();
+        let has_new_events =
+            old.is_some_and(|old| event_count(&old.frame) != event_count(&self.frame));
+        let has_same_layout =
+            old.is_some_and(|old| old.wishes.size == size && old.wishes.lang == self.lang);
+        let source = Source {
+            frame: self.frame.clone(),
+            wishes: options,
+            has_detail: run.is_some(),
+            in_flight,
+        };
+        self.pictures.show(drawing, may_move && has_same_layout, has_new_events);
+        self.pictures.picture = Some(picture);
+        self.pictures.source = Some(source);
+    }
+
+    /// Collects the visitor's current settings for a picture of this size.
+    fn picture_options(&self, size: Size) -> Wishes {
+        // The replicas that an exercise has to fix take long to find, and depend on the state
+        // alone.
+        let replicas_to_fix = match &self.pictures.source {
             Some(old)
-                if is_same_state
+                if Rc::ptr_eq(&old.frame, &self.frame)
                     && self.shows_exercise()
                     && !old.wishes.focus.wanted.is_empty() =>
             {
@@ -203,43 +270,20 @@ impl Model {
             }
             Some(_) | None => self.wanted(0),
         };
-        let wishes = Wishes {
-            scene: scene.clone(),
+        Wishes {
+            scene: self.viewing.scene.clone(),
             sides: self.viewing.sides,
             clusters: self.shown_worlds(),
-            focus: Focus { wanted, ..self.picture_focus() },
+            focus: Focus { wanted: replicas_to_fix, ..self.picture_focus() },
             size,
             lang: self.lang,
             requests: self.runs.on_screen().run().issued().len(),
             is_scrubbing: self.playback.is_scrubbing(),
-        };
-        if let Some(old) = old.filter(|old| old.wishes == wishes) {
-            let is_same =
-                is_same_state && old.has_detail == run.is_some() && old.in_flight == in_flight;
-            let must_wait =
-                may_move && self.pictures.movement.as_ref().is_some_and(|it| it.is_eventful);
-            if is_same || must_wait {
-                return;
-            }
         }
-
-        let picture = self.compose(&wishes.clusters, &wishes.focus, size, run, &in_flight);
-        let events = |frame: &Frame| frame.worlds.iter().map(|view| view.events).sum::<usize>();
-        let is_eventful = old.is_some_and(|old| events(&old.frame) != events(&self.frame));
-        let may_move = may_move
-            && old.is_some_and(|old| (old.wishes.size, old.wishes.lang) == (size, self.lang));
-        let mut drawing = Drawing::of(&picture, self.lang);
-        if wishes.is_scrubbing {
-            // The controls are half of the picture's elements, and the hand is elsewhere.
-            drawing.controls = self.pictures.target.controls.clone();
-        }
-        let source =
-            Source { frame: self.frame.clone(), wishes, has_detail: run.is_some(), in_flight };
-        self.pictures.show(drawing, may_move, is_eventful);
-        (self.pictures.picture, self.pictures.source) = (Some(picture), Some(source));
     }
 
-    /// The scene of some clusters. `run` is the simulation at the shown moment, if there is one.
+    /// Lays out the scene for these clusters. `run` is the simulation at the shown moment, if there
+    /// is one. The Raft entries that are `in_flight` are left out of the logs until they arrive.
     fn compose(
         &self,
         clusters: &[usize],
@@ -250,20 +294,21 @@ impl Model {
     ) -> Picture {
         let scene = &self.viewing.scene;
         let mut details = vec![Detail::default(); clusters.len()];
-        for (at, (detail, cluster)) in details.iter_mut().zip(clusters).enumerate() {
+        for (panel, (detail, cluster)) in details.iter_mut().zip(clusters).enumerate() {
             if let Some(run) = run {
                 *detail = Detail::of(&run.worlds()[*cluster].cluster, self.world(*cluster), scene);
             }
-            if let Some((region, in_flight)) = scene.region().zip(in_flight.get(at)) {
+            if let Some((region, in_flight)) = scene.region().zip(in_flight.get(panel)) {
                 detail.hold_back(region, in_flight);
             }
         }
-        let (scenario, releases) =
-            (self.runs.on_screen().run().scenario(), self.runs.on_screen().releases());
-        let step = self
-            .staged()
-            .filter(|staged| staged.is_done)
-            .map(|staged| staged.step_in(self.runs.on_screen()));
+
+        // A step that has ended gives each cluster its heading.
+        let session = self.runs.on_screen();
+        let scenario = session.run().scenario();
+        let releases = session.releases();
+        let step =
+            self.staged().filter(|staged| staged.is_done).map(|staged| staged.step_in(session));
         let side = |(&cluster, detail)| {
             let look = step.and_then(|step| staging::look_for(step, releases[cluster]));
             let mut heading = staging::heading(scenario, look, releases[cluster], self.lang);
@@ -278,7 +323,7 @@ impl Model {
         compose(&clusters.iter().zip(&details).map(side).collect::<Vec<_>>(), scene, focus, size)
     }
 
-    /// The scene on the screen in another size, for a file.
+    /// The current scene in another size, for a file. It shows one cluster unless all fit.
     pub(super) fn still_drawing(&self, size: Size) -> Drawing {
         let count = self.frame.worlds.len();
         let fits_all = self.viewing.sides == Sides::All && size.holds(count);
@@ -289,8 +334,10 @@ impl Model {
         Drawing::still(&picture, self.lang)
     }
 
+    /// What the picture highlights, filters and keeps unfolded.
     fn picture_focus(&self) -> Focus {
-        let (is_lab, mut focus) = (self.mode == Mode::Lab, Focus::default());
+        let is_lab = self.mode == Mode::Lab;
+        let mut focus = Focus::default();
         if is_lab || self.overlays.menu.is_some() {
             focus.selected = self.hovered.or(self.selected);
         }

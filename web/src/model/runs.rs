@@ -1,9 +1,12 @@
-//! The runs of the page: the one on the screen, and the others as they are saved. To show one of
-//! those is to replay it.
+//! All runs of the page. Only the current one is simulated, in a `Session`. The others are saved as
+//! their scenario and inputs, and are replayed to be shown again. Runs of the same scenario are
+//! *branches*, and the text in which browser storage keeps all runs is the *journal*.
 
 use std::rc::Rc;
 
-use scenario::{Input, Record, Run, RunInput, Saved, Scenario, Text, library, revision};
+use scenario::{
+    ClusterConfig, Input, Record, Run, RunInput, Saved, Scenario, Text, library, revision,
+};
 use view::Lang;
 use view::state::timeline::Frame;
 
@@ -11,29 +14,30 @@ use super::clock::Playing;
 use super::exercise::Exercise;
 use super::history::{Bookmark, Bookmarks, Past};
 use super::journal::Section;
-use super::session::{OnReady, Session, WorldKnobs, contrasted, is_begun};
+use super::session::{OnReady, Session, contrasted, is_begun};
 use super::side_texts::SideTexts;
 use super::viewing::Split;
 use super::{Effect, Graph, Model, Notice, Update, journal};
 
-/// So many runs that were only viewed are kept; the oldest goes first. The user's own all stay.
+/// How many runs that were only viewed are kept; the oldest goes first. Own runs all stay.
 const MAX_VIEWED_RUNS: usize = 24;
 
-/// While time passes, what is kept is brought up to date a millisecond later for so many bytes of
-/// it: to keep a large scenario takes longer than a frame.
+/// Saving a large journal takes longer than a frame. So the next periodic save is put off by a
+/// millisecond for this many bytes.
 const KEPT_BYTES_A_MS: f64 = 30.0;
 
 /// All runs of the page. Each has a number of its own.
 pub(crate) struct Runs {
+    /// The current run.
     pub(crate) shown: Session,
-    /// The run that was shown before. It stays on the screen while the other is replayed, if that
-    /// does not take long.
+    /// The previous run. It stays on the screen during a short replay of the current one, so that
+    /// the picture does not flicker.
     pub(super) before: Option<Session>,
     /// In the order in which they were last shown.
     saved: Vec<SavedRun>,
     /// Stored text that cannot be read. It is saved again until the user removes it.
     pub(crate) unreadable: Vec<Section>,
-    /// How long ago they were kept outside, in milliseconds of playing.
+    /// The wall-clock time since the last save. It starts below zero: see [`KEPT_BYTES_A_MS`].
     pub(super) unkept_ms: f64,
 }
 
@@ -49,6 +53,7 @@ pub(crate) enum RunKind {
 }
 
 impl RunKind {
+    /// Classifies a run. `is_viewed` means that it came from a link, and has had no input since.
     pub(super) fn of(
         scenario: &Scenario,
         record: &Record,
@@ -78,11 +83,12 @@ pub(crate) struct SavedRun {
     pub(super) notices: Vec<Text>,
     /// The views of its newest moment, if it was on the screen since the page was opened.
     pub(crate) end: Option<Rc<Frame>>,
+    /// The run as the text of a run file.
     pub(super) file: Rc<str>,
 }
 
 impl SavedRun {
-    /// What a list of runs calls it. The title of a drill is its cause, so a drill has its number.
+    /// The run's name in a list. The title of a drill reveals its cause, so a drill has its number.
     pub(crate) fn name(&self, lang: Lang) -> String {
         if course::drill::is_drill(&self.scenario.id) {
             course::drill::Number::of(&self.scenario.id, self.scenario.variant).name(lang)
@@ -91,11 +97,12 @@ impl SavedRun {
         }
     }
 
+    /// Whether this run is an initial part of the run of `scenario` and `record`.
     fn is_within(&self, scenario: &Rc<Scenario>, record: &Record) -> bool {
         Rc::ptr_eq(&self.scenario, scenario) && self.record.is_within(record)
     }
 
-    /// Takes the place of a run that is within this one.
+    /// Takes over the kind and the bookmarks of a run that is an initial part of this one.
     fn absorb(&mut self, other: SavedRun) {
         self.kind = match (self.kind, other.kind) {
             (RunKind::Own, _) | (_, RunKind::Own) => RunKind::Own,
@@ -114,6 +121,7 @@ impl Runs {
         Runs { shown, before: None, saved: Vec::new(), unreadable: Vec::new(), unkept_ms: 0.0 }
     }
 
+    /// The run that the picture shows: the previous one while the current one is being replayed.
     pub(crate) fn on_screen(&self) -> &Session {
         self.before.as_ref().unwrap_or(&self.shown)
     }
@@ -128,8 +136,10 @@ impl Runs {
         let mut groups: Vec<Vec<&SavedRun>> = Vec::new();
         for run in self.saved.iter().filter(|run| !Rc::ptr_eq(&run.scenario, &self.shown.scenario))
         {
-            let at = groups.iter().position(|group| Rc::ptr_eq(&group[0].scenario, &run.scenario));
-            let mut group = at.map(|at| groups.remove(at)).unwrap_or_default();
+            // Move the scenario's group to the end.
+            let index =
+                groups.iter().position(|group| Rc::ptr_eq(&group[0].scenario, &run.scenario));
+            let mut group = index.map(|index| groups.remove(index)).unwrap_or_default();
             group.push(run);
             groups.push(group);
         }
@@ -140,7 +150,7 @@ impl Runs {
         self.saved.iter().find(|run| run.number == number)
     }
 
-    /// The number of the wanted run that was on the screen last.
+    /// The number of the most recently shown saved run for which `is_wanted` holds.
     pub(super) fn last_saved(&self, is_wanted: impl Fn(&SavedRun) -> bool) -> Option<u32> {
         self.saved.iter().rfind(|run| is_wanted(run)).map(|run| run.number)
     }
@@ -151,13 +161,13 @@ impl Runs {
 
     /// The newest views of a run, if they are known.
     pub(crate) fn end(&self, number: u32) -> Option<&Rc<Frame>> {
-        match number == self.shown.number {
-            true => self.shown.timeline().newest(),
-            false => self.saved(number)?.end.as_ref(),
+        if number == self.shown.number {
+            return self.shown.timeline().newest();
         }
+        self.saved(number)?.end.as_ref()
     }
 
-    /// The one scenario that all its runs share.
+    /// Returns the existing `Rc` of an equal scenario, if any. Branches are recognized by pointer.
     pub(super) fn shared(&self, scenario: Rc<Scenario>) -> Rc<Scenario> {
         let mut known = self.saved.iter().map(|run| &run.scenario).chain([&self.shown.scenario]);
         known.find(|known| **known == scenario).cloned().unwrap_or(scenario)
@@ -167,7 +177,9 @@ impl Runs {
     /// saved it, and would otherwise count as a run of another lesson.
     pub(super) fn reword(&mut self, lesson: &Scenario) {
         let script = revision::script(lesson.clone());
-        let roles = |scenario: &Scenario| Vec::from_iter(scenario.steps.iter().map(|it| it.role));
+        let roles = |scenario: &Scenario| -> Vec<_> {
+            scenario.steps.iter().map(|step| step.role).collect()
+        };
         let lesson = self.shared(Rc::new(lesson.clone()));
         for run in self.saved.iter_mut().filter(|run| run.scenario.id == lesson.id) {
             // A record names steps by their numbers, and the script leaves the mistakes out.
@@ -178,7 +190,7 @@ impl Runs {
         }
     }
 
-    /// The run on the screen as it is saved, with inputs that are about to be performed.
+    /// The current run in its saved form, including the inputs that are to be performed `next`.
     fn save(&self, next: &[RunInput]) -> SavedRun {
         let Session { number, bookmarks, scenario, .. } = &self.shown;
         let mut record = self.shown.record().into_owned();
@@ -191,14 +203,18 @@ impl Runs {
             notices: Vec::new(),
             scenario: scenario.clone(),
             bookmarks: bookmarks.clone(),
-            end: self.shown.timeline().newest().filter(|_| !self.shown.is_replaying()).cloned(),
+            end: if self.shown.is_replaying() {
+                None
+            } else {
+                self.shown.timeline().newest().cloned()
+            },
             file: saved.file().into(),
             record: saved.record,
         }
     }
 
-    /// The text under which all runs are kept outside of the page, the one on the screen first. The
-    /// inputs `next` are about to be performed in it: should one break the page, it is known.
+    /// The journal of all runs, the current one first. It includes the inputs that are to be
+    /// performed `next`, so that after a crash the page knows which input caused it.
     pub(super) fn journal(&mut self, next: &[RunInput]) -> String {
         let shown = self.save(next);
         // Unreadable text counts as oldest, or it would displace the run that a new tab offers.
@@ -208,35 +224,39 @@ impl Runs {
         text
     }
 
-    /// Shows another run, which gets a number if it has none. The one before is saved, if anything
-    /// was done in it.
+    /// Makes `session` the current run. The previous one is saved, unless it is untouched.
     pub(super) fn show(&mut self, session: Session) {
-        let left = self.save(&[]);
-        if left.kind != RunKind::Untouched {
-            self.saved.push(left);
+        let previous = self.save(&[]);
+        if previous.kind != RunKind::Untouched {
+            self.saved.push(previous);
         }
         self.put_on_screen(session);
     }
 
+    /// Makes `session` the current run, and gives it a number if it has none.
     fn put_on_screen(&mut self, mut session: Session) {
         session.capture();
-        let shown = std::mem::replace(&mut self.shown, session);
-        let before = self.before.take().unwrap_or(shown);
-        let is_alike = Rc::ptr_eq(&before.scenario, &self.shown.scenario)
-            && before.run().worlds().len() == self.shown.run().worlds().len();
-        self.before = (is_alike && self.shown.is_replaying()).then_some(before);
+        let replaced = std::mem::replace(&mut self.shown, session);
+
+        // The previous picture can stay during the replay only if it shows the same clusters.
+        let previous = self.before.take().unwrap_or(replaced);
+        let is_alike = Rc::ptr_eq(&previous.scenario, &self.shown.scenario)
+            && previous.run().worlds().len() == self.shown.run().worlds().len();
+        self.before = (is_alike && self.shown.is_replaying()).then_some(previous);
+
         self.forget_repeated();
         if self.shown.number == 0 {
             self.shown.number = self.free_number();
         }
     }
 
-    /// Shows another run, and keeps the one before even if nothing was done in it.
+    /// Makes `session` the current run, and saves the previous one even if it is untouched.
     pub(super) fn show_beside(&mut self, session: Session) {
         self.saved.push(self.save(&[]));
         self.put_on_screen(session);
     }
 
+    /// Saves a copy of the current run under a new number.
     pub(super) fn keep_copy(&mut self) {
         self.saved.push(SavedRun { number: self.free_number(), ..self.save(&[]) });
     }
@@ -249,7 +269,7 @@ impl Runs {
         (1..).find(|number| self.is_free(*number)).expect("there are more numbers than runs")
     }
 
-    /// Shows another run in the place of the one before, which is forgotten.
+    /// Makes `session` the current run under the previous one's number. That run is not saved.
     pub(super) fn replace(&mut self, mut session: Session) {
         session.number = self.shown.number;
         self.put_on_screen(session);
@@ -272,12 +292,15 @@ impl Runs {
         Some(first)
     }
 
+    /// Makes the saved run with this number the current one, and begins to replay it.
     pub(super) fn switch(&mut self, number: u32) {
-        let Some(at) = self.saved.iter().position(|run| run.number == number) else { return };
-        let SavedRun { scenario, record, bookmarks, kind, notices, .. } = self.saved.remove(at);
+        let Some(index) = self.saved.iter().position(|run| run.number == number) else { return };
+        let SavedRun { scenario, record, bookmarks, kind, notices, .. } = self.saved.remove(index);
         let mut session = Session::open(scenario, record, OnReady::default());
-        (session.number, session.bookmarks) = (number, bookmarks);
-        (session.is_viewed, session.notices) = (kind == RunKind::Viewed, notices);
+        session.number = number;
+        session.bookmarks = bookmarks;
+        session.is_viewed = kind == RunKind::Viewed;
+        session.notices = notices;
         self.show(session);
     }
 
@@ -285,34 +308,36 @@ impl Runs {
         self.saved.retain(|run| run.number != number);
     }
 
-    /// Merges each saved run into one that went through it as well, and forgets the oldest viewed
-    /// runs if there are too many.
+    /// Merges each saved run that is an initial part of another run into that one. Then drops the
+    /// oldest viewed runs if there are too many.
     fn forget_repeated(&mut self) {
-        let shown = self.shown.record().into_owned();
-        let mut kept: Vec<SavedRun> = Vec::new();
+        let current = self.shown.record().into_owned();
+        let mut distinct: Vec<SavedRun> = Vec::new();
         for mut run in std::mem::take(&mut self.saved) {
-            if run.is_within(&self.shown.scenario, &shown) {
+            if run.is_within(&self.shown.scenario, &current) {
                 self.shown.is_viewed &= run.kind != RunKind::Own;
                 self.shown.bookmarks.merge(run.bookmarks);
                 continue;
             }
             // Of two equal runs the later one stays, with its names of bookmarks.
-            while let Some(at) = kept.iter().position(|it| it.is_within(&run.scenario, &run.record))
+            while let Some(index) =
+                distinct.iter().position(|shorter| shorter.is_within(&run.scenario, &run.record))
             {
-                run.absorb(kept.remove(at));
+                run.absorb(distinct.remove(index));
             }
-            match kept.iter_mut().find(|other| run.is_within(&other.scenario, &other.record)) {
+            match distinct.iter_mut().find(|other| run.is_within(&other.scenario, &other.record)) {
                 Some(longer) => longer.absorb(run),
-                None => kept.push(run),
+                None => distinct.push(run),
             }
         }
-        let mut viewed = kept.iter().filter(|run| run.kind != RunKind::Own).count();
-        kept.retain(|run| {
-            let is_dropped = run.kind != RunKind::Own && MAX_VIEWED_RUNS < viewed;
-            viewed -= usize::from(is_dropped);
+
+        let mut viewed_count = distinct.iter().filter(|run| run.kind != RunKind::Own).count();
+        distinct.retain(|run| {
+            let is_dropped = run.kind != RunKind::Own && viewed_count > MAX_VIEWED_RUNS;
+            viewed_count -= usize::from(is_dropped);
             !is_dropped
         });
-        self.saved = kept;
+        self.saved = distinct;
     }
 }
 
@@ -321,15 +346,16 @@ impl Model {
         self.runs.shown.run()
     }
 
-    /// Has all runs kept outside as they are.
+    /// Returns the effect that saves all runs in browser storage.
     pub(crate) fn kept(&mut self) -> Effect {
         Effect::Keep(self.runs.journal(&[]))
     }
 
-    /// Shows another run. What belonged to the one before is forgotten.
+    /// Lets `change` replace the current run, and resets the state that belonged to the old one.
     pub(super) fn change_run(&mut self, change: impl FnOnce(&mut Runs)) {
-        let scenario = self.runs.shown.scenario.clone();
+        let old_scenario = self.runs.shown.scenario.clone();
         change(&mut self.runs);
+
         self.share.notes = std::mem::take(&mut self.runs.shown.notices);
         self.notice = self.notice.filter(|notice| !matches!(notice, Notice::Limit(_)));
         self.console.forget_run(self.run().worlds().len());
@@ -338,12 +364,12 @@ impl Model {
         self.guide.forget_run();
         self.tour.is_left = false;
         self.exercise.answer = None;
-        self.playback.cursor = None;
-        self.playback.goal = self.run().now();
-        self.playback.unseen_ms = 0.0;
-        self.playback.clock.notice();
-        if !Rc::ptr_eq(&scenario, &self.runs.shown.scenario) {
-            (self.selected, self.hovered) = (None, None);
+        self.playback.forget_run(self.run().now());
+
+        // The selection, the filter and the exercise survive a change to another branch.
+        if !Rc::ptr_eq(&old_scenario, &self.runs.shown.scenario) {
+            self.selected = None;
+            self.hovered = None;
             self.console.answered_from = None;
             self.graph = Graph::default();
             self.viewing.forget_cluster();
@@ -356,7 +382,7 @@ impl Model {
         self.look();
     }
 
-    /// Takes the run before from the screen.
+    /// Takes the previous run off the screen, where it stayed during the current one's replay.
     pub(super) fn leave_screen(&mut self) {
         if self.runs.before.take().is_some() {
             self.side_texts = SideTexts::default();
@@ -366,46 +392,54 @@ impl Model {
         }
     }
 
-    /// Shows a run that is begun or opened. Nothing is lost: one can go back to the run before.
+    /// Shows a new run, paused. If it has another scenario, a notice offers the way back to the
+    /// previous run.
     pub(super) fn open_run(&mut self, session: Session) -> Update {
-        let before = self.runs.shown.scenario.clone();
+        let old_scenario = self.runs.shown.scenario.clone();
         self.change_run(|runs| runs.show(session));
-        let is_other = !Rc::ptr_eq(&before, &self.runs.shown.scenario);
-        let last = self.runs.saved.iter().rfind(|run| Rc::ptr_eq(&run.scenario, &before));
-        self.notice = last.filter(|_| is_other).map(|run| Notice::Suspended(run.number));
+        self.notice = None;
+        if !Rc::ptr_eq(&old_scenario, &self.runs.shown.scenario) {
+            let previous = self.runs.last_saved(|run| Rc::ptr_eq(&run.scenario, &old_scenario));
+            self.notice = previous.map(Notice::Suspended);
+        }
         self.playback.clock.playing = Playing::Paused;
         Update { redraw: true, effects: vec![self.kept()] }
     }
 
-    fn begin(&mut self, scenario: Rc<Scenario>, worlds: Vec<WorldKnobs>) -> Update {
-        let record = Record { worlds, ..Saved::opening((*scenario).clone()).record };
+    /// Opens a scenario at its beginning, in these clusters.
+    fn begin(&mut self, scenario: Rc<Scenario>, clusters: Vec<ClusterConfig>) -> Update {
+        let record = Record { worlds: clusters, ..Saved::opening((*scenario).clone()).record };
         self.open_run(Session::open(scenario, record, OnReady::default()))
     }
 
+    /// Begins the current scenario again, in the same releases.
     pub(super) fn restart(&mut self) -> Update {
-        let worlds = self.runs.shown.record().worlds.clone();
+        let clusters = self.runs.shown.record().worlds.clone();
         self.selected = None;
-        let update = self.begin(self.runs.shown.scenario.clone(), worlds);
+        let update = self.begin(self.runs.shown.scenario.clone(), clusters);
         if self.runs_by_itself() {
             self.play_freely();
         }
         update
     }
 
-    /// Opens another incident, under the releases that it contrasts.
+    /// Opens the library's scenario with this ID, in the releases that it compares.
     pub(super) fn open(&mut self, id: &str) -> Update {
         let Some(scenario) = library::load(id) else {
             return Update::nothing();
         };
-        let worlds = contrasted(&scenario);
-        self.begin(self.runs.shared(Rc::new(scenario)), worlds)
+        let clusters = contrasted(&scenario);
+        self.begin(self.runs.shared(Rc::new(scenario)), clusters)
     }
 
-    /// The title of the scenario on the screen, if it is not one of those that can be chosen.
+    /// The title of the current scenario, if it is not one of the library's incidents.
     pub(crate) fn own_title(&self) -> Option<&Text> {
         let Scenario { id, title, .. } = &*self.runs.shown.scenario;
-        // A stored run may have an earlier translation of the title.
-        let is_it = |(other, its): &(&str, Text)| other == id && its.en == title.en;
-        (!self.incidents.iter().any(is_it)).then_some(title)
+        // Only English is compared, because a stored run may have an earlier translation.
+        let is_listed = self
+            .incidents
+            .iter()
+            .any(|(listed_id, listed)| listed_id == id && listed.en == title.en);
+        (!is_listed).then_some(title)
     }
 }

@@ -1,4 +1,5 @@
-//! Restoring stored runs, and what the user can do when they cannot be saved or read.
+//! Restores the runs from browser storage, and handles the warnings when they cannot be saved or
+//! read. The *journal* is the stored text of all runs.
 
 use course::drill::is_drill;
 use scenario::Text;
@@ -11,7 +12,7 @@ use super::{Effect, Ended, Model, Notice, Update};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum SavingMsg {
-    /// Whether the browser stored the user's work.
+    /// Reports whether the last save in browser storage has worked.
     Stored(bool),
     /// Download all runs as one file, including the unreadable ones.
     Download,
@@ -36,14 +37,18 @@ impl Saving {
 }
 
 impl Model {
+    /// Handles the result of a save, and the buttons of the warnings about unsaved or unreadable
+    /// runs.
     pub(super) fn use_saving(&mut self, msg: SavingMsg) -> Update {
         let mut effects = Vec::new();
         match msg {
+            // Saving works, or fails, as it did before.
             SavingMsg::Stored(is_stored) if is_stored != self.saving.has_failed => {
                 return Update::nothing();
             }
             SavingMsg::Stored(is_stored) => {
-                (self.saving.has_failed, self.saving.is_warning_closed) = (!is_stored, false);
+                self.saving.has_failed = !is_stored;
+                self.saving.is_warning_closed = false;
             }
             SavingMsg::Download => effects.push(Effect::Save {
                 name: journal::FILE_NAME.to_owned(),
@@ -71,8 +76,8 @@ impl Model {
         self.runs.add(runs)
     }
 
-    /// Takes over the stored runs. A reloaded tab continues the first; a new tab offers it.
-    /// Each crash in a row makes the lab try less, but no run is removed.
+    /// Takes over the runs of the stored journal `text`. A reloaded tab continues the first run; a
+    /// new tab only offers it. Each crash in a row makes the page try less, but removes no run.
     pub(crate) fn restored(mut self, text: &str, ended: Ended) -> Model {
         if let Ended::Crashed(3..) = ended {
             // No run was open at the last crash, so reading them may be the cause.
@@ -81,12 +86,14 @@ impl Model {
             self.saving.unreadable = has_runs.then(|| word("runs-crashing"));
             return self;
         }
+
         // The stored runs keep their numbers, and the opening run takes a free one.
         self.runs.shown.number = 0;
         let first = self.add_journal(text).and_then(|number| self.runs.saved(number)).cloned();
         self.runs.shown.number = self.runs.free_number();
         self.notice = matches!(ended, Ended::Crashed(_)).then_some(Notice::Skipped);
         let Some(first) = first else { return self };
+
         let is_touched = first.kind != RunKind::Untouched;
         // The lab's title and picture name the cause of a drill, which may still be unsolved. An
         // answer that was only viewed is somebody else's.
@@ -101,6 +108,7 @@ impl Model {
                 self.change_run(|runs| runs.switch(first.number));
                 self.notice = is_touched.then_some(Notice::Continued);
             }
+            // The last input has probably caused the crash, so the run continues just before it.
             (Ended::Crashed(1), Some((last, before))) => {
                 self.change_run(|runs| runs.switch(first.number));
                 self.show_branch(&first.record, before.len(), last.at, OnReady::default());
@@ -108,6 +116,7 @@ impl Model {
             }
             (Ended::Crashed(_), _) => {}
         }
+        self.refresh();
         self
     }
 }

@@ -1,8 +1,8 @@
-//! The screen around the scene: its mode, its room, and the clicks that arrive before the app.
+//! The screen around the picture: its layout mode, its size, and clicks on the picture, including
+//! the *early clicks* on the static picture that is shown while the app loads.
 
 use figure::header::Section;
 use scenario::library::PLAYGROUND;
-use scenario::story::InputMode;
 use sim::RegionId;
 use view::EntityRef;
 use view::picture::{Size, Target};
@@ -10,12 +10,13 @@ use view::scene::Distance;
 
 use super::guide::GuideMsg;
 use super::hunt::HuntMsg;
+use super::refresh::Derived;
 use super::session::is_begun;
 use super::stage::StoryFrame;
 use super::viewing::ViewMsg;
 use super::{Effect, Model, Msg, Update, ViewForm};
 
-/// What surrounds the cluster.
+/// The layout around the picture. What the visitor may do is decided by the `Activity`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Mode {
     /// The header and the offered actions.
@@ -43,11 +44,12 @@ impl Mode {
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum ScreenMsg {
-    /// A click, a tap or Enter on a part of a cluster's picture, and its point in the window.
+    /// A click, a tap or Enter on a part of the picture: the part, the index of its cluster, and
+    /// the point in the window.
     Touch(Target, usize, Option<(i32, i32)>),
-    /// The first run is drawn. Holds what was clicked while the app loaded, as in `data-touch`.
+    /// The first run is drawn. Holds the early clicks as `data-touch` names, separated by spaces.
     Ready(String),
-    /// One of those clicks.
+    /// One early click: `NAME` or `NAME@CLUSTER`.
     EarlyClick(String),
     /// The box of the scene has this size now.
     Resized(Size),
@@ -58,6 +60,7 @@ pub(crate) enum ScreenMsg {
     ToggleLab,
     /// Close what is open, or else leave an embedded cluster.
     Escape,
+    /// Return from an embedded cluster to the page around it.
     Leave,
     /// Continue an embedded run in a new tab.
     OpenInLab,
@@ -86,9 +89,15 @@ impl Screen {
     pub(crate) fn scene_size(&self) -> Option<Size> {
         self.story_frame.as_ref().map_or(self.room, |frame| frame.size)
     }
+
+    /// Whether the story page around this frame plays its steps, and the reader has not taken over.
+    pub(super) fn is_driven_by_story(&self) -> bool {
+        self.story_frame.as_ref().is_some_and(|frame| !frame.is_live)
+    }
 }
 
 impl Model {
+    /// Handles the browser's events about the screen, and the buttons that change its layout.
     pub(super) fn use_screen(&mut self, msg: ScreenMsg) -> Update {
         let mut effects = Vec::new();
         match msg {
@@ -97,20 +106,16 @@ impl Model {
                 self.wake();
                 effects.push(Effect::FocusPicture);
             }
-            ScreenMsg::Touch(target, world, at) => return self.touch(target, world, at),
+            ScreenMsg::Touch(target, cluster, point) => {
+                return self.click_picture(target, cluster, point);
+            }
             ScreenMsg::Ready(clicks) => effects = self.go_live(&clicks),
-            // A story ends with this, in a frame of its own.
+            // The button at the end of a story opens a frame just for this search.
             ScreenMsg::EarlyClick(name) if name == "search" => {
                 return self.use_hunt(HuntMsg::Begin);
             }
-            ScreenMsg::EarlyClick(name) => {
-                let (name, world) = name.split_once('@').unwrap_or((&name, ""));
-                let world = world.parse().ok().filter(|world| *world < self.frame.worlds.len());
-                let world = world.unwrap_or(self.shown_worlds()[0]);
-                effects.push(Effect::Then(match Target::parse(name) {
-                    Some(target) => ScreenMsg::Touch(target, world, None).into(),
-                    None => Msg::Guide(GuideMsg::Press(name.to_owned(), None)),
-                }));
+            ScreenMsg::EarlyClick(click) => {
+                effects.push(Effect::Then(self.parse_early_click(&click)))
             }
             ScreenMsg::Resized(room) if self.screen.room == Some(room) => return Update::nothing(),
             ScreenMsg::Resized(room) => self.screen.room = Some(room),
@@ -129,40 +134,66 @@ impl Model {
         Update { redraw: true, effects }
     }
 
-    /// Starts the clock, unless the visitor came for a particular moment, and queues early clicks.
-    fn go_live(&mut self, clicks: &str) -> Vec<Effect> {
+    /// The message for an early click, `NAME` or `NAME@CLUSTER`, on the picture or the action bar.
+    fn parse_early_click(&self, click: &str) -> Msg {
+        let (name, cluster) = click.split_once('@').unwrap_or((click, ""));
+        let cluster = cluster.parse().ok().filter(|index| *index < self.frame.worlds.len());
+        let cluster = cluster.unwrap_or(self.shown_worlds()[0]);
+        match Target::parse(name) {
+            Some(target) => ScreenMsg::Touch(target, cluster, None).into(),
+            None => Msg::Guide(GuideMsg::Press(name.to_owned(), None)),
+        }
+    }
+
+    /// Takes over from the static picture: starts the clock, unless the visitor came for a
+    /// particular moment, and queues the early `clicks`.
+    fn go_live(&self, clicks: &str) -> Vec<Effect> {
         if self.screen.story_frame.is_some() {
             return vec![Effect::TellParent("loaded".into())];
         }
-        let shown = &self.runs.shown;
-        let is_fresh = self.is_playground() && !is_begun(&shown.scenario, &shown.record());
-        let is_waiting = self.playback.cursor.is_none() && !self.playback.clock.is_playing();
-        let starts = is_waiting && (is_fresh || self.mode == Mode::Embed) && !self.is_in_course();
-        let start = starts.then_some(Effect::Then(Msg::Guide(GuideMsg::Start)));
-        let click = |name: &str| Effect::Later(ScreenMsg::EarlyClick(name.to_owned()).into());
-        let ready = (self.mode == Mode::Embed).then_some(Effect::TellParent("ready".into()));
-        ready.into_iter().chain(start).chain(clicks.split_whitespace().map(click)).collect()
+        let mut effects = Vec::new();
+        let is_embedded = self.mode == Mode::Embed;
+        if is_embedded {
+            effects.push(Effect::TellParent("ready".into()));
+        }
+
+        let session = &self.runs.shown;
+        let is_fresh = self.is_playground() && !is_begun(&session.scenario, &session.record());
+        let is_paused_at_newest =
+            self.playback.cursor.is_none() && !self.playback.clock.is_playing();
+        if is_paused_at_newest && (is_fresh || is_embedded) && !self.activity().is_course() {
+            effects.push(Effect::Then(Msg::Guide(GuideMsg::Start)));
+        }
+        for click in clicks.split_whitespace() {
+            effects.push(Effect::Later(ScreenMsg::EarlyClick(click.to_owned()).into()));
+        }
+        effects
     }
 
+    /// Handles Escape. It closes the *Why?* panel first, then the selection and an enlarged Region.
+    /// With neither that panel nor such a Region open, it leaves an embedded cluster.
     fn escape(&mut self) -> Option<Effect> {
         if self.side.answer.is_some() {
             return self.side.close_answer();
         }
-        let chosen = self.viewing.choice.distance;
-        let is_close =
-            matches!(chosen, Some(Distance::Region(it)) if Some(it) != self.screen.open_in_host);
-        if self.mode == Mode::Embed && !is_close {
+        let has_opened_region = matches!(
+            self.viewing.choice.distance,
+            Some(Distance::Region(region)) if Some(region) != self.screen.open_in_host
+        );
+        if self.mode == Mode::Embed && !has_opened_region {
             return Some(Effect::TellParent("back".into()));
         }
-        (self.console.answered_from, self.selected) = (None, None);
-        if is_close {
+
+        self.console.answered_from = None;
+        self.select(None);
+        if has_opened_region {
             self.use_view(ViewMsg::WholeCluster);
         }
-        self.follow();
         None
     }
 
-    /// The address of a page of the site, with this run.
+    /// The address of a page of the site, with this run as its fragment. `None` if there is no
+    /// site, or if the run has no link, which a notice then explains.
     fn link_to(&mut self, page: &str) -> Option<String> {
         self.runs.shown.capture();
         let link = self.saved().share_link(self.run());
@@ -174,17 +205,13 @@ impl Model {
     pub(crate) fn open_lab(&mut self) {
         if self.mode == Mode::Playground {
             self.mode = Mode::Lab;
-            self.follow();
+            self.invalidate(Derived::InspectorTab);
         }
     }
 
     /// Whether commands can be typed.
     pub(crate) fn has_console(&self) -> bool {
-        let is_typed = || self.run().scenario().input == InputMode::Commands;
-        self.mode == Mode::Lab
-            || self.classroom.on_call().is_some()
-            || self.is_finding_out()
-            || self.classroom.sitting().is_some() && is_typed()
+        self.mode == Mode::Lab || self.activity().needs_console()
     }
 
     /// Whether the run is one of the playground's cluster, or of the tour.

@@ -1,49 +1,54 @@
-//! The run on the screen and what was recorded of it. Pure: the page's timers decide when it works.
+//! A run with everything that is recorded of it: the views on its timeline, the timeline's markers,
+//! and the folded logs. To *capture* is to record a view of each cluster. A stretch of time is
+//! *quiet* if no notable event has happened for a while. All work is done in small slices, so that
+//! the caller can keep to a frame's time budget.
 
-use sim::sorted::SortedSet;
 use std::borrow::Cow;
 use std::rc::Rc;
 
 use scenario::{
-    Divergence, Input, Issued, Outcome, Record, RecordedOutcome, Replay, Request, Run, RunInput,
-    Saved, Scenario, Text,
+    ClusterConfig, Divergence, Input, Issued, Outcome, Record, RecordedOutcome, Replay, Request,
+    Run, RunInput, Saved, Scenario, Text,
 };
 use sim::event::OperatorName;
-use sim::{Event, Knobs, Millis, RegionId, Release};
+use sim::ids::SECOND;
+use sim::sorted::SortedSet;
+use sim::{Event, Millis, RegionId, Release};
 use tool_output::log::FoldedLog;
 use view::state::cluster_view::{RegionRow, differing_rows};
 use view::state::timeline::{Frame, Mark, MarkKind, Stretch};
 use view::words::narration::{Failure, Importance, significance};
 use view::{ClusterView, Projector, Timeline};
 
+use super::Unit;
 use super::clock::Playing;
 use super::history::Bookmarks;
 
-/// How far a world goes in one go, in simulated milliseconds: short enough that a frame of the
-/// page can be kept.
+/// The most simulated time in one slice.
 const SLICE_MS: u64 = 500;
-/// How much happens in each of its slices at most: of ten thousand regions a single millisecond can
-/// be more than a frame's work.
+/// The most scheduled items in one slice. With ten thousand Regions, a single simulated millisecond
+/// can be more than a frame's work.
 const SLICE_ITEMS: usize = 150;
-/// At least this often, in simulated milliseconds, a view is recorded.
+/// The longest simulated time between two views, except in a quiet stretch.
 const RECORD_EVERY_MS: u64 = 1_000;
-/// In a quiet stretch views are this far apart, and ever further: what only repeats needs few.
+/// The range of that time in a quiet stretch, where it grows: what only repeats needs few views.
 const RECORD_QUIET_EVERY_MS: std::ops::RangeInclusive<u64> = 5_000..=600_000;
-/// The playground is watched in real time, so its time line shortens only what is quiet for longer.
+/// The playground is watched in real time, so its timeline compresses only a quiet stretch that is
+/// longer than this.
 const TO_SCALE_MS: u64 = 60_000;
-/// Of a quiet stretch there is a view each time it has grown by this part of its length.
+/// In a quiet stretch, the time between two views is the stretch's length divided by this.
 const QUIET_PART: u64 = 16;
 
-/// For so long after something notable a stretch is not quiet, in simulated milliseconds.
+/// The simulated time after a notable event that does not count as quiet yet.
 const AFTERMATH_MS: u64 = 5_000;
 
-/// Play stops when for so long nothing has changed but what repeats, in simulated milliseconds.
+/// Play stops after this much simulated time without a lasting change.
 const LONGEST_QUIET_MS: u64 = 30 * 60_000;
 
-/// The knobs of one world, and the release they are of.
-pub(crate) type WorldKnobs = (Option<Release>, Knobs);
+/// The most simulated time in which a step forward looks for the next event or command.
+const NEXT_EVENT_LIMIT_MS: u64 = 3_600_000;
 
-/// A run, its recorded views and its marks.
+/// A run, with its recorded views and markers.
 pub(crate) struct Session {
     /// Its number among all runs, from 1; 0 until it has one.
     pub(crate) number: u32,
@@ -60,53 +65,54 @@ pub(crate) struct Session {
     state: RunState,
     projectors: Vec<Projector>,
     timeline: Timeline,
-    /// Whether the newest view was only recorded to be shown, and gives way to the next.
+    /// Whether the newest view was only recorded to be shown, and is replaced by the next.
     is_passing: bool,
     logs: Vec<FoldedLog>,
-    /// The notable events of each world, as indices.
+    /// For each cluster, the indices of its notable events.
     notable: Vec<Vec<usize>>,
-    /// How many events of each world were looked at for that.
+    /// For each cluster, how many events were scanned for notable ones.
     noted: Vec<usize>,
-    /// Which failures each world has had.
+    /// For each cluster, the failures that it has had.
     failed: Vec<SortedSet<Failure>>,
-    /// When something notable last happened.
+    /// The moment of the last notable event.
     noticed_at: Millis,
-    /// When a region's members, a store's state, an operator or a table's availability last
-    /// changed, or play was pressed.
+    /// When a Region's members, a store's state, an operator or a table's availability last
+    /// changed, or Play was pressed.
     changed_at: Millis,
-    /// The operators since anything else has changed, by world. One that PD creates again after it
-    /// timed out is no change.
+    /// The operators that were seen since anything else changed, by cluster index. One that PD
+    /// creates again after it timed out is no change.
     operators: SortedSet<(usize, RegionId, OperatorName)>,
-    /// How many of the run's requests have a mark.
+    /// How many of the run's requests were scanned for markers.
     marked: usize,
+    /// Whether the timeline has its marker for the first difference between the clusters.
     has_diverged: bool,
 }
 
-/// Whether a run is where it was left.
+/// Whether a run has caught up with its record.
 enum RunState {
-    /// It is, or has gone on from there.
     Ready,
-    /// Its inputs are being performed again.
+    /// Its recorded inputs are being performed again.
     Replaying(Replay, OnReady),
 }
 
-/// What is to be done as soon as a run is ready.
+/// What to do as soon as a replay has ended.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct OnReady {
     pub(crate) inputs: Vec<RunInput>,
-    /// The moment to look at; `None` for the newest.
+    /// The moment to show; `None` for the newest.
     pub(crate) look_at: Option<Millis>,
 }
 
-pub(crate) fn contrasted(scenario: &Scenario) -> Vec<WorldKnobs> {
-    scenario.releases.into_iter().map(|release| (Some(release), release.knobs())).collect()
+/// The clusters that a scenario compares: one for each of its releases.
+pub(crate) fn contrasted(scenario: &Scenario) -> Vec<ClusterConfig> {
+    scenario.releases.into_iter().map(ClusterConfig::from_release).collect()
 }
 
 impl Session {
-    /// The run of a record, to be replayed by [`Session::replay`]. Its first view is still to be
-    /// recorded.
+    /// Opens the run of a record. Call [`Session::capture`] for its first view, and
+    /// [`Session::replay`] until it has caught up with the record.
     pub(crate) fn open(scenario: Rc<Scenario>, record: Record, on_ready: OnReady) -> Session {
-        let worlds = record.worlds.len();
+        let cluster_count = record.worlds.len();
         let is_new =
             record.until == Millis::ZERO && record.inputs.is_empty() && on_ready.inputs.is_empty();
         let (run, replay) = Replay::begin((*scenario).clone(), record)
@@ -120,13 +126,13 @@ impl Session {
             scenario,
             run,
             state: if is_new { RunState::Ready } else { RunState::Replaying(replay, on_ready) },
-            projectors: vec![Projector::default(); worlds],
+            projectors: vec![Projector::default(); cluster_count],
             timeline: Timeline::default(),
             is_passing: false,
-            logs: vec![FoldedLog::default(); worlds],
-            notable: vec![Vec::new(); worlds],
-            noted: vec![0; worlds],
-            failed: vec![SortedSet::new(); worlds],
+            logs: vec![FoldedLog::default(); cluster_count],
+            notable: vec![Vec::new(); cluster_count],
+            noted: vec![0; cluster_count],
+            failed: vec![SortedSet::new(); cluster_count],
             noticed_at: Millis::ZERO,
             changed_at: Millis::ZERO,
             operators: SortedSet::new(),
@@ -135,7 +141,7 @@ impl Session {
         }
     }
 
-    /// The whole run, with what is still to be done in it.
+    /// The record of the whole run, including the inputs that a replay has yet to perform.
     pub(crate) fn record(&self) -> Cow<'_, Record> {
         let RunState::Replaying(replay, on_ready) = &self.state else {
             return Cow::Borrowed(self.run.record());
@@ -143,12 +149,12 @@ impl Session {
         let mut record = self.run.record().clone();
         record.until = replay.until();
         record.inputs.extend(replay.inputs().cloned());
-        let given = on_ready.inputs.iter().cloned();
-        record.inputs.extend(given.map(|action| Input { at: replay.until(), action }));
+        let queued = on_ready.inputs.iter().cloned();
+        record.inputs.extend(queued.map(|action| Input { at: replay.until(), action }));
         Cow::Owned(record)
     }
 
-    /// The run as it is kept and shared, with the moment that is looked at.
+    /// The run as it is stored and shared, with the timeline's `cursor`.
     pub(super) fn saved(&self, cursor: Option<Millis>) -> Saved {
         let record = self.record().into_owned();
         let looked_at = cursor.filter(|at| *at < record.until);
@@ -184,7 +190,7 @@ impl Session {
         self.replayed().is_some()
     }
 
-    /// Has an input performed at the end of the replay. Returns it if there is none.
+    /// During a replay, queues the input for the replay's end. Otherwise gives it back.
     pub(super) fn defer(&mut self, input: RunInput) -> Option<RunInput> {
         match &mut self.state {
             RunState::Ready => Some(input),
@@ -195,27 +201,28 @@ impl Session {
         }
     }
 
-    /// Goes on with the replay by a slice. When the run is ready, returns what is to be done then.
+    /// Replays one more slice. Returns `None` until the replay has ended, and then what to do next.
     pub(super) fn replay(&mut self) -> Option<OnReady> {
         let RunState::Replaying(replay, on_ready) = &mut self.state else {
             return Some(OnReady::default());
         };
-        let inputs = self.run.record().inputs.len();
+        let old_input_count = self.run.record().inputs.len();
         let Some(until) = replay.next(&mut self.run) else {
             let on_ready = std::mem::take(on_ready);
             self.state = RunState::Ready;
             self.capture();
             return Some(on_ready);
         };
-        if inputs < self.run.record().inputs.len() {
+        // The result of each input gets a view.
+        if old_input_count < self.run.record().inputs.len() {
             self.capture();
         }
         self.advance_slice(until, Playing::Freely);
         None
     }
 
-    /// Goes a slice towards `goal`. Returns whether there is more to do. A step stops where its
-    /// last line is done.
+    /// Simulates one slice towards `goal`. Returns whether there is more to do. With
+    /// [`Playing::Step`], it stops as soon as no step or wait is in progress.
     pub(crate) fn work(&mut self, goal: Millis, playing: Playing) -> bool {
         let is_done = self.advance_slice(goal, playing);
         !is_done || self.can_advance_to(goal) && !(playing == Playing::Step && self.run.is_idle())
@@ -226,22 +233,22 @@ impl Session {
         self.run.now() < goal && self.run.limit().is_none()
     }
 
-    /// Goes a slice on, to `goal` at most, and records each moment at which something notable
-    /// happens. Returns whether the slice is done.
+    /// Simulates one slice, up to `goal` at most, and captures each notable event. Returns `false`
+    /// if the slice has ended in the middle of a simulated millisecond.
     fn advance_slice(&mut self, goal: Millis, playing: Playing) -> bool {
         let now = self.run.now();
         let until = goal.min(now.after(SLICE_MS)).max(now);
         let was_under_way = self.run.is_under_way();
-        let mut left = SLICE_ITEMS;
+        let mut item_budget = SLICE_ITEMS;
         while self.can_advance_to(until) && !(playing == Playing::Step && self.run.is_idle()) {
-            self.run.advance_bounded(until, &mut left);
+            self.run.advance_bounded(until, &mut item_budget);
             if self.run.is_under_way() {
                 return false;
             }
             if self.note_events() {
                 self.capture();
             }
-            // After a moment that took several slices one may want to look.
+            // After a millisecond that took several slices, give the caller a chance to draw.
             if was_under_way {
                 break;
             }
@@ -250,128 +257,159 @@ impl Session {
         true
     }
 
-    /// Performs an input now. Returns the place of what was issued.
+    /// Performs an input now. If it is a request, returns its index among the run's requests.
     pub(crate) fn perform(&mut self, input: RunInput) -> Option<usize> {
         let issued = self.run.perform(input);
         self.capture();
         issued
     }
 
-    /// Goes on to the next notable event, by `limit_ms` at most.
-    pub(crate) fn go_to_next_event(&mut self, limit_ms: u64) {
-        let limit = self.run.now().after(limit_ms);
-        self.run.settle();
-        let mut is_noticed = self.note_events();
-        while self.can_advance_to(limit) && !is_noticed {
-            self.run.advance_to_event(limit);
-            is_noticed = self.note_events();
+    /// Simulates on from the newest moment by one unit. Failures, divergences and bookmarks can
+    /// only be reached in the recorded part, so for those nothing happens.
+    pub(super) fn advance_by(&mut self, unit: Unit) {
+        let limit = self.run.now().after(NEXT_EVENT_LIMIT_MS);
+        match unit {
+            Unit::Event => {
+                self.run.settle();
+                let mut is_notable = self.note_events();
+                while self.can_advance_to(limit) && !is_notable {
+                    self.run.advance_to_event(limit);
+                    is_notable = self.note_events();
+                }
+            }
+            Unit::Tick => {
+                let goal = self.run.now().after(SECOND);
+                while self.work(goal, Playing::Freely) {}
+            }
+            Unit::Command => {
+                let request_count = self.run.issued().len();
+                while !self.run.is_idle()
+                    && self.run.issued().len() == request_count
+                    && self.can_advance_to(limit)
+                {
+                    self.work(limit, Playing::Step);
+                }
+            }
+            Unit::Failure | Unit::Divergence | Unit::Bookmark => return,
         }
         self.capture();
     }
 
-    /// How many notable events all worlds have had together.
+    /// The number of notable events in all clusters together.
     pub(crate) fn noticed(&self) -> usize {
         self.notable.iter().map(Vec::len).sum()
     }
 
-    /// Records what the worlds look like now.
+    /// Records the present view of each cluster on the timeline, and updates logs and markers.
     pub(crate) fn capture(&mut self) {
         self.run.settle();
         self.note_events();
-        let worlds: Vec<ClusterView> = self
+        let views: Vec<ClusterView> = self
             .projectors
             .iter_mut()
             .zip(self.run.worlds())
-            .map(|(projector, world)| projector.project(&world.cluster))
+            .map(|(projector, simulated)| projector.project(&simulated.cluster))
             .collect();
-        let now = self.run.now();
-        let before = self.timeline.newest().map_or(&[][..], |frame| &frame.worlds);
-        let mut is_changed = before.iter().zip(&worlds).any(|(then, now)| has_changed(then, now));
-        if is_changed {
-            self.operators.clear();
-        }
-        for (world, view) in worlds.iter().enumerate() {
-            for operator in view.pd.operators.iter() {
-                is_changed |= self.operators.insert((world, operator.region, operator.name));
-            }
-        }
-        if is_changed {
-            self.changed_at = now;
-        }
+        self.note_changes(&views);
+
         if std::mem::take(&mut self.is_passing) {
             self.timeline.drop_newest();
         }
+        // The timeline compresses quiet stretches, but in the playground only long ones.
+        let now = self.run.now();
         let is_to_scale =
             self.run.scenario().warm_up().is_some() && now <= self.noticed_at.after(TO_SCALE_MS);
         let stretch =
             if self.is_quiet() && !is_to_scale { Stretch::Quiet } else { Stretch::Eventful };
-        self.timeline.record(now, worlds, stretch);
-        for (log, world) in self.logs.iter_mut().zip(self.run.worlds()) {
-            log.read(world.cluster.events(), &world.cluster.knobs());
+        self.timeline.record(now, views, stretch);
+
+        for (log, simulated) in self.logs.iter_mut().zip(self.run.worlds()) {
+            log.read(simulated.cluster.events(), &simulated.cluster.knobs());
         }
         self.mark();
     }
 
-    fn is_quiet(&self) -> bool {
-        self.noticed_at.after(AFTERMATH_MS) < self.run.now()
-    }
-
-    /// Up to where play goes unless something changes before.
-    pub(super) fn play_until(&self) -> Millis {
-        match self.run.is_idle() {
-            true => self.changed_at.after(LONGEST_QUIET_MS),
-            false => Millis(u64::MAX),
+    /// Sets `changed_at` to now if the new `views` show a lasting change or a new operator.
+    fn note_changes(&mut self, views: &[ClusterView]) {
+        let old_views = self.timeline.newest().map_or(&[][..], |frame| &frame.worlds);
+        let mut is_changed = old_views.iter().zip(views).any(|(old, new)| has_changed(old, new));
+        if is_changed {
+            self.operators.clear();
+        }
+        for (cluster, view) in views.iter().enumerate() {
+            for operator in view.pd.operators.iter() {
+                is_changed |= self.operators.insert((cluster, operator.region, operator.name));
+            }
+        }
+        if is_changed {
+            self.changed_at = self.run.now();
         }
     }
 
-    /// Lets play go on from here, although nothing has changed for long.
+    fn is_quiet(&self) -> bool {
+        self.run.now() > self.noticed_at.after(AFTERMATH_MS)
+    }
+
+    /// The moment at which free play stops, unless something changes first. It never stops during a
+    /// step or a wait.
+    pub(super) fn play_until(&self) -> Millis {
+        if self.run.is_idle() { self.changed_at.after(LONGEST_QUIET_MS) } else { Millis(u64::MAX) }
+    }
+
+    /// Restarts the timer that stops free play when nothing changes.
     pub(super) fn play_on(&mut self) {
         self.changed_at = self.run.now();
     }
 
-    /// Notes which of the new events matter, and whether any does.
+    /// Scans the new events for notable ones and for failures. Returns whether one was notable.
     fn note_events(&mut self) -> bool {
-        let before = self.noticed();
-        for world in 0..self.noted.len() {
-            let upto = self.events(world).len();
-            for index in self.noted[world]..upto {
-                let event = &self.run.worlds()[world].cluster.events()[index];
+        let old_count = self.noticed();
+        for cluster in 0..self.noted.len() {
+            let event_count = self.events(cluster).len();
+            for index in self.noted[cluster]..event_count {
+                let event = &self.run.worlds()[cluster].cluster.events()[index];
                 if is_notable(event) {
-                    self.notable[world].push(index);
+                    self.notable[cluster].push(index);
                     self.noticed_at = self.noticed_at.max(event.at);
                     self.timeline.stop(event.at);
                 }
-                self.mark_failure(world, index);
+                self.mark_failure(cluster, index);
             }
-            self.noted[world] = upto;
+            self.noted[cluster] = event_count;
         }
-        before < self.noticed()
+        self.noticed() > old_count
     }
 
-    /// Marks the event if it is a failure; one that several worlds have at once is marked once.
-    fn mark_failure(&mut self, world: usize, index: usize) {
-        let events = |world: usize| self.run.worlds()[world].cluster.events();
-        let event = &events(world)[index];
+    /// Adds a marker if the cluster's event at `index` is a new failure. One that several clusters
+    /// have at the same moment gets a single marker.
+    fn mark_failure(&mut self, cluster: usize, index: usize) {
+        let events = |cluster: usize| self.run.worlds()[cluster].cluster.events();
+        let event = &events(cluster)[index];
         let is_new = match significance(&event.kind).failure {
             None => false,
             Some(Failure::Single) => true,
-            Some(failure) => self.failed[world].insert(failure),
+            Some(failure) => self.failed[cluster].insert(failure),
         };
-        let is_same = |(other, index): (usize, usize)| {
-            let other = &events(other)[index];
-            (other.at, &other.kind) == (event.at, &event.kind)
+        let is_same = |(other_cluster, other_index): (usize, usize)| {
+            let other = &events(other_cluster)[other_index];
+            other.at == event.at && other.kind == event.kind
         };
-        let (at, kind) = (event.at, MarkKind::Failure);
-        if is_new && !self.timeline.marks_at(at).filter_map(|mark| mark.event).any(is_same) {
-            let event = Some((world, index));
-            self.timeline.mark(Mark { at, kind, label: String::new(), event });
+        if is_new
+            && !self.timeline.marks_at(event.at).filter_map(|marker| marker.event).any(is_same)
+        {
+            self.timeline.mark(Mark {
+                at: event.at,
+                kind: MarkKind::Failure,
+                label: String::new(),
+                event: Some((cluster, index)),
+            });
         }
     }
 
-    /// The notable ones of a world's first `upto` events.
-    pub(crate) fn notable(&self, world: usize, upto: usize) -> &[usize] {
-        let notable = &self.notable[world];
-        &notable[..notable.partition_point(|index| *index < upto)]
+    /// The indices of the notable events among a cluster's first `event_count` events.
+    pub(crate) fn notable(&self, cluster: usize, event_count: usize) -> &[usize] {
+        let notable = &self.notable[cluster];
+        &notable[..notable.partition_point(|index| *index < event_count)]
     }
 
     /// Records a view if the last one is old.
@@ -381,7 +419,8 @@ impl Session {
         }
     }
 
-    /// Records a view that is shown now.
+    /// Makes sure that the newest view shows the present. In a quiet stretch such an extra view is
+    /// temporary, so that the timeline does not grow with every frame.
     pub(super) fn capture_to_show(&mut self) {
         let is_shown = |newest: &Rc<Frame>| newest.at == self.run.now();
         if self.run.is_under_way() || !self.timeline.newest().is_some_and(is_shown) {
@@ -391,30 +430,33 @@ impl Session {
         }
     }
 
+    /// Whether the last lasting view is old enough for a new one. In a quiet stretch the interval
+    /// grows with the stretch's length.
     fn is_capture_due(&self) -> bool {
         let now = self.run.now();
-        let every = match self.is_quiet() {
-            true => (now.since(self.noticed_at) / QUIET_PART)
-                .clamp(*RECORD_QUIET_EVERY_MS.start(), *RECORD_QUIET_EVERY_MS.end()),
-            false => RECORD_EVERY_MS,
+        let interval_ms = if self.is_quiet() {
+            (now.since(self.noticed_at) / QUIET_PART)
+                .clamp(*RECORD_QUIET_EVERY_MS.start(), *RECORD_QUIET_EVERY_MS.end())
+        } else {
+            RECORD_EVERY_MS
         };
-        let lasting = self.timeline.frames().iter().rev().nth(usize::from(self.is_passing));
-        every <= now.since(lasting.map_or(Millis::ZERO, |frame| frame.at))
+        let last_lasting = self.timeline.frames().iter().rev().nth(usize::from(self.is_passing));
+        now.since(last_lasting.map_or(Millis::ZERO, |frame| frame.at)) >= interval_ms
     }
 
-    /// Marks the commands and the divergence that came since the last time.
+    /// Adds timeline markers for the new commands, and for the clusters' first visible difference.
     fn mark(&mut self) {
         let issued = self.run.issued();
         for Issued { at, request, outcomes, .. } in &issued[self.marked..] {
             if let Request::Command(_) = request {
                 let is_refused =
-                    outcomes.iter().flatten().any(|o| matches!(o, Outcome::Refused(_)));
+                    outcomes.iter().flatten().any(|outcome| matches!(outcome, Outcome::Refused(_)));
                 let kind = if is_refused { MarkKind::Refusal } else { MarkKind::Command };
-                let (label, event) = (request.to_string(), None);
-                self.timeline.mark(Mark { at: *at, kind, label, event });
+                self.timeline.mark(Mark { at: *at, kind, label: request.to_string(), event: None });
             }
         }
         self.marked = issued.len();
+
         if let Some(at) = self.first_seen_to_differ() {
             let kind = MarkKind::Divergence;
             self.timeline.mark(Mark { at, kind, label: String::new(), event: None });
@@ -422,21 +464,24 @@ impl Session {
         }
     }
 
-    /// The newest moment, if it is the first at which the worlds look different. What parts them
-    /// may be an event that changes nothing on the screen.
+    /// The newest moment, if it is the first at which the clusters look different. Their events may
+    /// have diverged earlier, in a way that changes nothing on the screen.
     fn first_seen_to_differ(&self) -> Option<Millis> {
-        let (left, right, _) = self.run.first_divergence().filter(|_| !self.has_diverged)?;
+        if self.has_diverged {
+            return None;
+        }
+        let (left, right, _) = self.run.first_divergence()?;
         let Frame { at, worlds, .. } = &**self.timeline.newest()?;
         let differing = differing_rows(&worlds[left].matrix, &worlds[right].matrix);
         (!differing.is_empty()).then_some(*at)
     }
 
-    pub(crate) fn log(&self, world: usize) -> &FoldedLog {
-        &self.logs[world]
+    pub(crate) fn log(&self, cluster: usize) -> &FoldedLog {
+        &self.logs[cluster]
     }
 
-    pub(crate) fn events(&self, world: usize) -> &[Event] {
-        self.run.worlds()[world].cluster.events()
+    pub(crate) fn events(&self, cluster: usize) -> &[Event] {
+        self.run.worlds()[cluster].cluster.events()
     }
 
     pub(crate) fn run(&self) -> &Run {
@@ -447,58 +492,79 @@ impl Session {
         &self.timeline
     }
 
-    /// When the worlds part, for who looks at them; if nothing is to be seen, when they do.
+    /// When the clusters first look different. If they never do, when their events diverge.
     pub(crate) fn diverged_at(&self) -> Option<Millis> {
-        let mut marks = self.timeline.marks().iter();
-        let mark = marks.find(|mark| mark.kind == MarkKind::Divergence).map(|mark| mark.at);
-        mark.or_else(|| Some(self.first_divergence()?.2.at))
+        let mut markers = self.timeline.marks().iter();
+        match markers.find(|marker| marker.kind == MarkKind::Divergence) {
+            Some(marker) => Some(marker.at),
+            None => self.first_divergence().map(|(_, _, divergence)| divergence.at),
+        }
     }
 
-    /// Which two worlds first part, and how.
+    /// The indices of the two clusters whose events diverge first, and that divergence.
     pub(crate) fn first_divergence(&self) -> Option<(usize, usize, &Divergence)> {
         self.run.first_divergence()
     }
 
-    /// The release of each world; `None` for a mixture of behaviors.
+    /// The release of each cluster; `None` for a mixture of behaviors.
     pub(crate) fn releases(&self) -> Vec<Option<Release>> {
-        self.run.worlds().iter().map(|world| world.release).collect()
+        self.run.worlds().iter().map(|simulated| simulated.release).collect()
     }
 
-    pub(crate) fn knobs(&self) -> Vec<WorldKnobs> {
-        self.run.worlds().iter().map(|world| (world.release, world.cluster.knobs())).collect()
+    /// The release and the behaviors of each cluster.
+    pub(crate) fn knobs(&self) -> Vec<ClusterConfig> {
+        let clusters = self.run.worlds().iter();
+        clusters
+            .map(|simulated| ClusterConfig {
+                release: simulated.release,
+                behaviors: simulated.cluster.knobs(),
+            })
+            .collect()
+    }
+
+    /// Whether the clusters are exactly those that the scenario compares. This is asked in every
+    /// frame of the tour, so it allocates nothing.
+    pub(super) fn has_scenario_releases(&self) -> bool {
+        let clusters = self.run.worlds().iter();
+        let releases = self.scenario.releases.into_iter();
+        clusters
+            .map(|simulated| ClusterConfig {
+                release: simulated.release,
+                behaviors: simulated.cluster.knobs(),
+            })
+            .eq(releases.map(ClusterConfig::from_release))
     }
 }
 
 /// Whether anything was done in a run, or any time has passed since it was opened.
 pub(super) fn is_begun(scenario: &Scenario, record: &Record) -> bool {
     match scenario.warm_up() {
-        // The playground runs by itself, so watching it is no work to be saved.
-        Some(_) => 1 < record.inputs.len(),
-        None => scenario.opens_at() < record.until || !record.inputs.is_empty(),
+        // The playground runs by itself, so only an input beyond its warm-up counts.
+        Some(_) => record.inputs.len() > 1,
+        None => record.until > scenario.opens_at() || !record.inputs.is_empty(),
     }
 }
 
-/// Whether members of regions, states of stores or the availability of tables differ.
-/// Writes of clients and lookups of addresses repeat for ever, and make no difference.
-fn has_changed(before: &ClusterView, now: &ClusterView) -> bool {
+/// Whether two views differ in the members of Regions, the states of stores or the availability of
+/// tables. Clients' writes and address lookups repeat for ever, and do not count.
+fn has_changed(old: &ClusterView, new: &ClusterView) -> bool {
     let stores = |view: &ClusterView| -> Vec<_> {
-        view.matrix.lanes.iter().map(|lane| (lane.store, lane.process, lane.standing)).collect()
+        view.matrix.lanes.iter().map(|store| (store.store, store.process, store.standing)).collect()
     };
     let tables = |view: &ClusterView| -> Vec<_> {
         view.tables.iter().map(|table| (table.id, table.available)).collect()
     };
-    let has_members = |(a, b): (&Rc<RegionRow>, &Rc<RegionRow>)| {
-        let members =
-            |row: &RegionRow| row.cells.iter().map(|cell| cell.member).collect::<Vec<_>>();
-        Rc::ptr_eq(a, b) || a.region == b.region && members(a) == members(b)
+    let members =
+        |row: &RegionRow| -> Vec<_> { row.cells.iter().map(|cell| cell.member).collect() };
+    let has_same_members = |(old, new): (&Rc<RegionRow>, &Rc<RegionRow>)| {
+        Rc::ptr_eq(old, new) || old.region == new.region && members(old) == members(new)
     };
-    let (rows, rows_now) = (&before.matrix.rows, &now.matrix.rows);
-    stores(before) != stores(now)
-        || tables(before) != tables(now)
-        || rows.len() != rows_now.len()
-        || !rows.iter().zip(rows_now.iter()).all(has_members)
+    stores(old) != stores(new)
+        || tables(old) != tables(new)
+        || old.matrix.rows.len() != new.matrix.rows.len()
+        || !old.matrix.rows.iter().zip(new.matrix.rows.iter()).all(has_same_members)
 }
 
 fn is_notable(event: &Event) -> bool {
-    Importance::Notable <= significance(&event.kind).importance
+    significance(&event.kind).importance >= Importance::Notable
 }

@@ -2,7 +2,7 @@
 
 use super::{LogFilter, Theme, ViewForm};
 
-/// What people have chosen for the page, beside its language.
+/// The visitor's preferences, apart from the language.
 #[derive(Clone, PartialEq)]
 pub(crate) struct Settings {
     pub(crate) theme: Theme,
@@ -10,7 +10,7 @@ pub(crate) struct Settings {
     pub(crate) less_motion: bool,
     pub(crate) log_filter: LogFilter,
     pub(crate) view_form: ViewForm,
-    /// Whether keys of one character do something.
+    /// Whether the shortcuts of a single character are enabled.
     pub(crate) shortcuts: bool,
 }
 
@@ -74,6 +74,7 @@ impl ViewForm {
         }
     }
 
+    /// The text key of its label.
     pub(crate) fn key(self) -> &'static str {
         match self {
             ViewForm::Picture => "view-picture",
@@ -92,7 +93,7 @@ impl Theme {
     /// All of them, in the order of the switch.
     pub(crate) const ALL: [Theme; 3] = [Theme::Auto, Theme::Light, Theme::Dark];
 
-    /// Its name in the document and in what is remembered.
+    /// Its name in the document's `data-theme`, and in browser storage.
     pub(crate) fn name(self) -> &'static str {
         match self {
             Theme::Auto => "auto",
@@ -101,7 +102,7 @@ impl Theme {
         }
     }
 
-    /// The theme of a name; as the system has it for any other.
+    /// The theme of this name. Any other name means the system's theme.
     pub(crate) fn from_name(name: &str) -> Theme {
         Theme::ALL.into_iter().find(|theme| theme.name() == name).unwrap_or_default()
     }

@@ -1,4 +1,6 @@
-//! Sharing: the run as a link and as a file, what is exported, and what is opened instead.
+//! The share dialog. It offers the run as a link or a file, exports a cluster for other programs
+//! (`export`), and opens a pasted link or a file. Start at [`ShareDialog::update`]. The types for
+//! the page's own address are here, too; `update/sharing.rs` opens it.
 
 mod export;
 
@@ -19,11 +21,13 @@ pub(crate) enum ShareMsg {
     /// Copy the link, and put it into the address bar.
     CopyLink,
     CopyAddress,
+    /// Reports whether copying to the clipboard has worked.
     Copied(bool),
     SaveRun,
     Export(Export),
+    /// Choose the cluster to export, by its index.
     World(usize),
-    /// The text to be opened is this now.
+    /// The new content of the field for a pasted link or file.
     Input(String),
     OpenPasted,
     /// A file was chosen: its name and its text.
@@ -32,11 +36,11 @@ pub(crate) enum ShareMsg {
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum AddressMsg {
-    /// It is this one, as it was opened.
+    /// Open the address with which the page was loaded.
     Open(Address),
-    /// The same after a page that broke off: what it asks for may have been the cause.
+    /// The page was loaded with this address after a crash, which the address may have caused.
     AfterCrash(Address),
-    /// Its fragment was changed, by hand or by a link within the page.
+    /// The address's fragment was changed, by hand or by a link within the page.
     Fragment(Address),
     CloseNotice,
 }
@@ -45,9 +49,9 @@ pub(crate) enum AddressMsg {
 pub(crate) struct Address {
     /// The address without query and fragment.
     pub(crate) page: String,
-    /// What is in it from `?` on.
+    /// The query, with its `?`.
     pub(crate) query: String,
-    /// What is in it after `#`.
+    /// The fragment, without its `#`.
     pub(crate) fragment: String,
 }
 
@@ -57,7 +61,7 @@ impl Address {
     }
 }
 
-/// The state of the dialog, and what is to be said of the address.
+/// The state of the dialog, and the notices about the address and the run that it has opened.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Share {
     pub(crate) is_open: bool,
@@ -67,14 +71,19 @@ pub(crate) struct Share {
     pub(super) set_up: Option<Saved>,
     /// The link as it was when the dialog was opened.
     pub(crate) link: String,
+    /// Why the run has no link.
     pub(crate) no_link: Option<Text>,
-    /// The address for people, if there is one.
+    /// The short, readable address, if a query can express the run.
     pub(crate) address: Option<String>,
     /// The static pictures of an embed as SVG, for a wide column and for a narrow one.
     pub(crate) posters: [String; 2],
+    /// The index of the cluster to export.
     pub(crate) world: usize,
+    /// The content of the field for a pasted link or file.
     pub(crate) text: String,
+    /// Whether the last copy to the clipboard has worked; `None` if there is none to report.
     pub(crate) copied: Option<bool>,
+    /// Why the pasted text or the chosen file was not opened.
     pub(crate) refused: Option<Text>,
     /// Why the page's address was not opened.
     pub(crate) notice: Option<Text>,
@@ -82,11 +91,12 @@ pub(crate) struct Share {
     pub(crate) notes: Vec<Text>,
 }
 
+/// What the dialog needs from the rest of the page.
 pub(super) struct Shared<'a> {
-    /// A link needs the run settled, and a copied link needs it stored.
+    /// Mutable, because making a link captures the run, and copying it saves all runs.
     pub(super) runs: &'a mut Runs,
     pub(super) frame: &'a Frame,
-    /// The moment that is looked at; `None` for the newest.
+    /// The shown moment; `None` for the newest.
     pub(super) cursor: Option<Millis>,
     /// The path to the root of the site. A single file has none.
     pub(super) root: Option<&'a str>,
@@ -98,6 +108,7 @@ pub(super) enum ShareRequest {
     Effects(Vec<Effect>),
     /// Pause, draw the posters, and show the dialog.
     ShowDialog,
+    /// Download the shown scene as a PNG slide with this file name.
     SaveSlide(String),
     OpenRun(Box<Opened>, RunKind),
     /// Add the runs of a download of all runs, and show the first.
@@ -105,79 +116,89 @@ pub(super) enum ShareRequest {
 }
 
 impl Share {
-    pub(super) fn update(&mut self, msg: ShareMsg, shared: &mut Shared<'_>) -> ShareRequest {
+    /// Handles a message of the dialog, and returns what the rest of the page has to do.
+    pub(super) fn update(&mut self, msg: ShareMsg, context: &mut Shared<'_>) -> ShareRequest {
         let mut effects = Vec::new();
         match msg {
             ShareMsg::Show => {
-                self.make_link(shared);
-                let query = shared.runs.shown.saved(shared.cursor).query();
+                self.make_link(context);
+                let query = context.runs.shown.saved(context.cursor).query();
                 self.address =
-                    query.map(|query| format!("{}{query}", self.lab_address(shared.root)));
-                (self.copied, self.refused, self.is_open) = (None, None, true);
+                    query.map(|query| format!("{}{query}", self.lab_address(context.root)));
+                self.copied = None;
+                self.refused = None;
+                self.is_open = true;
                 return ShareRequest::ShowDialog;
             }
             ShareMsg::Closed => self.is_open = false,
             ShareMsg::CopyLink => {
                 if !self.is_open {
-                    self.make_link(shared);
+                    self.make_link(context);
                 }
+                // Without a link, the dialog opens and says why.
                 if self.no_link.is_some() {
-                    return self.update(ShareMsg::Show, shared);
+                    return self.update(ShareMsg::Show, context);
                 }
                 // A reload continues the stored run, which must not be behind the link.
-                effects.push(Effect::Keep(shared.runs.journal(&[])));
+                effects.push(Effect::Keep(context.runs.journal(&[])));
                 effects.push(Effect::SetAddress(self.link.clone()));
                 effects.push(Effect::Copy(self.link.clone()));
             }
             ShareMsg::CopyAddress => effects.extend(self.address.clone().map(Effect::Copy)),
             ShareMsg::Copied(copied) => self.copied = Some(copied),
             ShareMsg::SaveRun => {
-                let saved = shared.runs.shown.saved(shared.cursor);
+                let saved = context.runs.shown.saved(context.cursor);
                 let name = file_name(&saved.scenario, ".scn");
                 effects.push(Effect::Save { name, kind: "text/plain", text: saved.file() });
             }
-            ShareMsg::Export(what) => return export::export(what, self.world, shared),
-            ShareMsg::World(world) => self.world = world,
+            ShareMsg::Export(format) => return export::export(format, self.world, context),
+            ShareMsg::World(cluster) => self.world = cluster,
             ShareMsg::Input(text) => self.text = text,
             ShareMsg::OpenPasted => match read_pasted(self.text.trim()) {
                 Ok(request) => return request,
-                Err(why) => self.refuse(why),
+                Err(error) => self.refuse(error),
             },
             ShareMsg::Chosen(name, text) => {
                 match text.map_err(Text::from).and_then(|text| read_file(&name, &text)) {
                     Ok(request) => return request,
-                    Err(why) => self.refuse(why),
+                    Err(error) => self.refuse(error),
                 }
             }
         }
         ShareRequest::Effects(effects)
     }
 
-    /// The page for short addresses. The front page would read them as those of the first release.
+    /// The lab's address, on which short addresses are based: the front page would read their query
+    /// in the format of version 0.1.0. `root` is the path to the site's root, if there is a site.
     pub(super) fn lab_address(&self, root: Option<&str>) -> String {
-        match root.zip(self.page.match_indices('/').nth(2)) {
-            Some((root, (path, _))) => format!("{}{root}lab/", &self.page[..path]),
-            None => self.page.clone(),
+        // The third slash of `https://host/path` ends the origin.
+        let origin = self.page.match_indices('/').nth(2).map(|(end, _)| &self.page[..end]);
+        match (origin, root) {
+            (Some(origin), Some(root)) => format!("{origin}{root}lab/"),
+            (None, _) | (_, None) => self.page.clone(),
         }
     }
 
-    fn make_link(&mut self, shared: &mut Shared<'_>) {
-        let session = &mut shared.runs.shown;
+    /// Sets the link to the current run at the shown moment, or the reason why it has none.
+    fn make_link(&mut self, context: &mut Shared<'_>) {
+        let session = &mut context.runs.shown;
+        // A link cannot end in the middle of a simulated millisecond. Capturing finishes it.
         if session.run().is_under_way() {
             session.capture();
         }
-        (self.link, self.no_link) = match session.saved(shared.cursor).share_link(session.run()) {
+        (self.link, self.no_link) = match session.saved(context.cursor).share_link(session.run()) {
             Ok(link) => (format!("{}#{link}", self.page), None),
             Err(error) => (String::new(), Some(error.text())),
         };
     }
 
-    pub(super) fn refuse(&mut self, why: Text) {
-        // A file from the planner arrives while the dialog is closed.
+    /// Shows why a text or a file was not opened.
+    pub(super) fn refuse(&mut self, error: Text) {
+        // A file from the planner arrives while the dialog is closed, so the page shows the error.
         if !self.is_open {
-            self.notice = Some(why.clone());
+            self.notice = Some(error.clone());
         }
-        self.refused = Some(why);
+        self.refused = Some(error);
     }
 
     /// Closes and empties the dialog, after the update that has opened a run from it.
@@ -189,7 +210,7 @@ impl Share {
     }
 }
 
-/// Reads a link, an address, or the content of a file.
+/// Parses a pasted link, address or file content into the request that opens it.
 fn read_pasted(text: &str) -> Result<ShareRequest, Text> {
     if text.is_empty() {
         return Err(word("share-nothing-pasted"));
@@ -202,7 +223,7 @@ fn read_pasted(text: &str) -> Result<ShareRequest, Text> {
     }
 }
 
-/// Reads a scenario, a saved run, or a download of all runs.
+/// Parses a scenario, a saved run, or a download of all runs into the request that opens it.
 fn read_file(name: &str, text: &str) -> Result<ShareRequest, Text> {
     if journal::is_journal(text) {
         return Ok(ShareRequest::OpenJournal(text.to_owned()));
@@ -211,20 +232,23 @@ fn read_file(name: &str, text: &str) -> Result<ShareRequest, Text> {
     Ok(ShareRequest::OpenRun(Box::new(opened), RunKind::Own))
 }
 
+/// The ID of the dialog.
 pub(crate) const SHARE: &str = "share";
 
-/// A name for a file of a run that no file system objects to.
+/// The name of a download for a scenario, which ends with `ending`.
 pub(crate) fn file_name(scenario: &Scenario, ending: &str) -> String {
-    // Ids are small letters, digits and `-`: the grammar sees to it.
-    let id: String = scenario.id.chars().take(40).collect();
+    const MAX_ID_CHARS: usize = 40;
+    // The grammar allows only small letters, digits and `-` in an ID, so it needs no escaping.
+    let id: String = scenario.id.chars().take(MAX_ID_CHARS).collect();
     format!("regionscope-{id}{ending}")
 }
 
-/// What the parser says is the same in both languages.
+/// The parser's error message, which is not translated.
 pub(super) fn both(error: &scenario::FileError) -> Text {
     Text::of(|_| error.to_string())
 }
 
-pub(super) fn word(word: &'static str) -> Text {
-    Text::of(|lang| lang.text(word).to_owned())
+/// The text of this key, in all languages.
+pub(super) fn word(key: &'static str) -> Text {
+    Text::of(|lang| lang.text(key).to_owned())
 }

@@ -1,4 +1,5 @@
-//! The app in a frame over a story's scene. `story-live.js` drives it with these lines:
+//! The app in an iframe over a story's static scene. The story page (`story-live.js`) drives it
+//! with these lines:
 //!
 //! | Line | Meaning |
 //! |---|---|
@@ -18,26 +19,29 @@ use super::guide::GuideMsg;
 use super::share::Address;
 use super::{AddressMsg, Effect, Model, Msg, ScreenMsg, Update};
 
+/// The state of the conversation with the story page.
 #[derive(Debug, Default)]
 pub(crate) struct StoryFrame {
-    /// The format of the story's scene, once the story has told it.
+    /// The size of the story's scene, once the story has sent it.
     pub(super) size: Option<Size>,
     /// Whether the reader has taken over.
     pub(super) is_live: bool,
     /// Whether the story has got its answer to the last request.
     has_answered: bool,
-    /// The narrator's words that the story shows.
+    /// The `say` line that was sent last.
     said: String,
 }
 
 impl Model {
+    /// Handles a line from the story page. The module's documentation lists them.
     pub(super) fn use_story_line(&mut self, line: &str) -> Update {
         let Some(frame) = &mut self.screen.story_frame else { return Update::nothing() };
-        let (word, rest) = line.split_once(' ').unwrap_or((line, ""));
+        let (command, arguments) = line.split_once(' ').unwrap_or((line, ""));
         let mut effects = Vec::new();
-        match word {
+        match command {
             "size" => {
-                let numbers: Vec<u32> = rest.split(' ').filter_map(|it| it.parse().ok()).collect();
+                let numbers: Vec<u32> =
+                    arguments.split(' ').filter_map(|number| number.parse().ok()).collect();
                 if let [width, height, font, bar] = numbers[..] {
                     frame.size = Some(Size { width, height, font });
                     effects.push(Effect::SetBarHeight(bar));
@@ -45,7 +49,7 @@ impl Model {
             }
             "open" => {
                 *frame = StoryFrame { size: frame.size, ..StoryFrame::default() };
-                let (query, fragment) = rest.split_once('#').unwrap_or((rest, ""));
+                let (query, fragment) = arguments.split_once('#').unwrap_or((arguments, ""));
                 let page = self.share.page.clone();
                 let address = Address { page, query: query.into(), fragment: fragment.into() };
                 self.viewing.choice = Default::default();
@@ -57,7 +61,8 @@ impl Model {
                 frame.has_answered = false;
                 if let Some(step) = self.run().next_step() {
                     self.playback.cursor = None;
-                    effects = self.carry_out(RunInput::StartStep(step)).effects;
+                    // An embedded cluster saves nothing, so the step is performed at once.
+                    effects = self.perform_saved(RunInput::StartStep(step)).effects;
                     self.play_freely();
                 }
             }
@@ -67,34 +72,35 @@ impl Model {
                 effects.push(Effect::Then(Msg::Guide(GuideMsg::Start)));
                 let click =
                     |name: &str| Effect::Later(ScreenMsg::EarlyClick(name.to_owned()).into());
-                effects.extend(rest.split_whitespace().map(click));
+                effects.extend(arguments.split_whitespace().map(click));
             }
             _ => return Update::nothing(),
         }
         Update { redraw: true, effects }
     }
 
-    /// Whether the app only plays a story's steps, and stands still between them.
-    pub(crate) fn is_story_player(&self) -> bool {
-        self.screen.story_frame.as_ref().is_some_and(|frame| !frame.is_live)
-    }
-
-    /// The line that the story is waiting for, if there is one now.
+    /// The line to post to the story page now, if any: `ready` once its last request is drawn, or
+    /// `say` when the narration has changed.
     pub(crate) fn line_for_story(&mut self) -> Option<String> {
         let frame = self.screen.story_frame.as_ref()?;
         let is_drawn = frame.size.is_some() && !self.wants_frames();
-        let is_free = self.staged().is_none();
+        let shows_step = self.staged().is_some();
         let frame = self.screen.story_frame.as_mut()?;
         if !frame.has_answered && is_drawn {
             frame.has_answered = true;
             return Some("ready".to_owned());
         }
-        // Until the reader acts, the step's own words hold.
-        if !frame.is_live || !is_free && frame.said.is_empty() {
+
+        // Until the reader acts, the story keeps the step's own text.
+        if !frame.is_live || shows_step && frame.said.is_empty() {
             return None;
         }
         let line =
             format!("say\n{}\n{}", self.guide.headline, self.guide.sentence.replace('`', ""));
-        (std::mem::replace(&mut frame.said, line.clone()) != line).then_some(line)
+        if line == frame.said {
+            return None;
+        }
+        frame.said.clone_from(&line);
+        Some(line)
     }
 }

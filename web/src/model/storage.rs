@@ -6,6 +6,9 @@
 //!
 //! `sessionStorage` belongs to one tab. It holds the run on the screen, any run that is not in
 //! `localStorage`, and the address that the tab has opened.
+//!
+//! The page passes its runs as a *journal*: one text with a section for each run, the current one
+//! first. *Legacy* values are those of earlier versions, which kept all runs under one key.
 
 use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -36,7 +39,9 @@ pub(crate) trait Area {
 
 /// One tab's access to the stored runs.
 pub(crate) struct RunStorage<A> {
+    /// `localStorage`.
     shared: A,
+    /// `sessionStorage`.
     tab: A,
     /// The shared entries that this tab has read or written. It removes no others.
     known: BTreeSet<String>,
@@ -49,75 +54,95 @@ impl<A: Area> RunStorage<A> {
         RunStorage { shared, tab, known: BTreeSet::new(), legacy: None }
     }
 
-    /// The journal of all stored runs. It begins with this tab's run, or else with the newest.
+    /// Returns the journal of all stored runs, which begins with this tab's run or else the newest,
+    /// and whether this tab was reloaded or is a new one.
     pub(crate) fn load(&mut self) -> (String, Ended) {
         let keys = self.shared.keys().into_iter();
         self.known = keys.filter(|key| key.starts_with(RUN_PREFIX)).collect();
         self.legacy = self.shared.get(LEGACY_RUNS);
+
+        // The shared entries, oldest first.
         let values: Vec<_> = self.known.iter().filter_map(|key| self.shared.get(key)).collect();
         let mut entries: Vec<_> = values.iter().map(|value| split_time(value)).collect();
         entries.order();
 
-        let own = self.tab.get(TAB_RUNS).or_else(|| self.tab.get(LEGACY_RUNS));
-        let own = own.filter(|text| !text.is_empty());
-        let ended = if own.is_some() { Ended::Left } else { Ended::Closed };
-        let first = own.as_deref().or_else(|| entries.pop().map(|(_, text)| text));
+        let tab_runs = self.tab.get(TAB_RUNS).or_else(|| self.tab.get(LEGACY_RUNS));
+        let tab_runs = tab_runs.filter(|text| !text.is_empty());
+        let previous_exit = if tab_runs.is_some() { Ended::Left } else { Ended::Closed };
+
+        // The tab's run is usually among the shared entries too, so duplicates are dropped.
+        let first = tab_runs.as_deref().or_else(|| entries.pop().map(|(_, text)| text));
         let texts = first.into_iter().chain(self.legacy.as_deref());
         let texts = texts.chain(entries.into_iter().map(|(_, text)| text));
-        let mut seen = BTreeSet::new();
-        let sections = texts.flat_map(journal::split).filter(|run| seen.insert(key_of(run)));
-        (journal::join(sections), ended)
+        let mut seen_keys = BTreeSet::new();
+        let sections = texts.flat_map(journal::split).filter(|run| seen_keys.insert(key_of(run)));
+        (journal::join(sections), previous_exit)
     }
 
     /// Stores a journal. Returns whether all of the user's work in it will outlast the tab.
     pub(crate) fn save(&mut self, journal: &str, unix_ms: u64) -> bool {
         let runs = journal::split(journal).into_iter();
         let runs: Vec<(String, Section)> = runs.map(|run| (key_of(&run), run)).collect();
-        let is_shared = self.save_shared(&runs, unix_ms);
-        let is_safe =
+        let is_shared_saved = self.save_shared(&runs, unix_ms);
+        let are_own_runs_saved =
             runs.iter().all(|(key, run)| run.kind() != RunKind::Own || self.known.contains(key));
 
-        let own = runs.into_iter().enumerate();
-        let own = own.filter(|(index, (key, _))| *index == 0 || !self.known.contains(key));
-        if self.tab.set(TAB_RUNS, &journal::join(own.map(|(_, (_, run))| run))) {
+        // The tab keeps its current run, and each run that `localStorage` does not have.
+        let mut tab_runs = Vec::new();
+        for (index, (key, run)) in runs.into_iter().enumerate() {
+            if index == 0 || !self.known.contains(&key) {
+                tab_runs.push(run);
+            }
+        }
+        if self.tab.set(TAB_RUNS, &journal::join(tab_runs.into_iter())) {
             self.tab.remove(LEGACY_RUNS);
-        } else if is_shared {
+        } else if is_shared_saved {
             // A reload must not prefer an outdated copy to the shared one.
             self.tab.remove(TAB_RUNS);
             self.tab.remove(LEGACY_RUNS);
         }
-        is_safe
+        are_own_runs_saved
     }
 
-    /// Brings the shared entries up to date, or leaves them as they were and returns `false`.
+    /// Brings `localStorage` up to date with the journal's `runs`, each with its key. If that
+    /// fails, leaves it as it was and returns `false`.
     fn save_shared(&mut self, runs: &[(String, Section)], unix_ms: u64) -> bool {
-        let (mut wanted, mut added) = (BTreeSet::new(), Vec::new());
+        let mut wanted_keys = BTreeSet::new();
+        let mut writes = Vec::new();
         for (index, (key, run)) in runs.iter().enumerate() {
             if run.kind() == RunKind::Untouched {
                 continue;
             }
-            wanted.insert(key.clone());
+            wanted_keys.insert(key.clone());
+            let is_current = index == 0;
             // Another tab may have removed the run that is on the screen here.
-            if index == 0 && self.shared.get(key).is_none() {
+            if is_current && self.shared.get(key).is_none() {
                 self.known.remove(key);
             }
-            if index == 0 || !self.known.contains(key) {
+            if is_current || !self.known.contains(key) {
                 // The times preserve the journal's order: the newest run, then oldest first.
-                let age = (runs.len() - index) % runs.len();
+                let age = if is_current { 0 } else { runs.len() - index };
                 let time = unix_ms.saturating_sub(age as u64);
-                added.push((key.as_str(), Some(format!("{time}\n{run}"))));
+                writes.push((key.as_str(), Some(format!("{time}\n{run}"))));
             }
         }
+
+        let mut removals: Vec<(&str, Option<String>)> =
+            self.known.difference(&wanted_keys).map(|key| (key.as_str(), None)).collect();
         // A tab of an earlier version may have written the legacy value again since it was read.
-        let is_migrated = self.legacy.is_some() && self.legacy == self.shared.get(LEGACY_RUNS);
-        let removed = self.known.difference(&wanted).map(String::as_str);
-        let removed = removed.chain(is_migrated.then_some(LEGACY_RUNS)).map(|key| (key, None));
-        // Removals make room in a full storage. But they come first only if they can be undone,
-        // which is not so where the browser refuses every write.
-        let is_saved = apply_all(&self.shared, added.iter().cloned().chain(removed.clone()))
-            || is_writable(&self.shared) && apply_all(&self.shared, removed.chain(added));
+        if self.legacy.is_some() && self.legacy == self.shared.get(LEGACY_RUNS) {
+            removals.push((LEGACY_RUNS, None));
+        }
+
+        // If the storage is full, try again with the removals first, which make room. That is safe
+        // only if they can be undone, and so not where the browser refuses every write.
+        let mut is_saved = apply_all(&self.shared, writes.iter().chain(&removals).cloned());
+        if !is_saved && is_writable(&self.shared) {
+            is_saved = apply_all(&self.shared, removals.into_iter().chain(writes));
+        }
         if is_saved {
-            (self.known, self.legacy) = (wanted, None);
+            self.known = wanted_keys;
+            self.legacy = None;
         }
         is_saved
     }
@@ -144,7 +169,8 @@ fn is_writable(area: &impl Area) -> bool {
     apply_all(area, [(PROBE, Some(String::new())), (PROBE, None)].into_iter())
 }
 
-/// Sets or removes each key. If one write fails, undoes the others and returns `false`.
+/// Sets each key to its value, or removes it for `None`. If one write fails, undoes the earlier
+/// changes and returns `false`.
 fn apply_all<'a>(
     area: &impl Area,
     changes: impl Iterator<Item = (&'a str, Option<String>)>,
@@ -156,21 +182,23 @@ fn apply_all<'a>(
             true
         }
     };
+
     let mut undo = Vec::new();
     for (key, value) in changes {
-        let before = area.get(key);
+        let old_value = area.get(key);
         if !apply(key, value) {
-            for (key, before) in undo.into_iter().rev() {
-                apply(key, before);
+            for (key, old_value) in undo.into_iter().rev() {
+                apply(key, old_value);
             }
             return false;
         }
-        undo.push((key, before));
+        undo.push((key, old_value));
     }
     true
 }
 
-/// The hash may differ between builds: an entry then moves to its new key with the next save.
+/// The key of a run's shared entry, made from a hash of its text. The hash may differ between
+/// builds: an entry then moves to its new key with the next save.
 fn key_of(run: &Section) -> String {
     let mut hasher = DefaultHasher::new();
     run.body.hash(&mut hasher);

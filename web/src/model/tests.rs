@@ -168,7 +168,7 @@ fn other_knobs_replay_the_same_inputs() {
     replay(&mut model);
     assert_eq!(model.frame.at, now);
     assert_eq!(model.world(1).fingerprint, before, "world B is the same");
-    assert_eq!(model.runs.shown.knobs()[0].0, Some(Release::V8_5_5));
+    assert_eq!(model.runs.shown.knobs()[0].release, Some(Release::V8_5_5));
 }
 
 #[test]
@@ -234,7 +234,7 @@ fn another_incident_is_opened_with_its_own_releases_and_restored_as_itself() {
     send(&mut model, Msg::Open(id.to_owned()));
     let scenario = library::load(id).expect("it is one of the list");
     assert_eq!(model.run().scenario().id, id);
-    let releases: Vec<_> = model.runs.shown.knobs().iter().map(|(release, _)| *release).collect();
+    let releases: Vec<_> = model.runs.shown.knobs().iter().map(|config| config.release).collect();
     assert_eq!(releases, scenario.releases.compared().map(Some));
     let restored = page().restored(&model.runs.journal(&[]), Ended::Left);
     assert_eq!(restored.run().scenario().id, id);

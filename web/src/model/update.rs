@@ -1,26 +1,34 @@
-//! Routes each message to the part of the page that it is for. The console, history, viewing,
-//! sharing and classroom know nothing of [`Model`]: they get what they need as arguments, and
-//! return a request where others have to act. The modules here carry out those requests.
+//! Handles the page's messages. [`Model::update`] filters each message by the activity, routes it
+//! to the part of the page that it is for, and then refreshes the derived state.
+//!
+//! The console, menus, palette, playback, history, viewing, sharing and classroom know nothing of
+//! [`Model`]: they get what they need as arguments, and return a request where others have to act.
+//! The modules here carry out those requests. Read `inputs` for the path of a command, and `frames`
+//! for the passing of time.
 
 mod classroom;
+mod clicks;
 mod drill;
+mod frames;
 mod history;
 mod inputs;
 mod lesson;
+mod overlays;
 mod sharing;
+mod time;
 mod viewing;
 
-use super::clock::{SPEEDS, Skip};
-use super::library::LibraryMsg;
-use super::viewing::ViewMsg;
-use super::{Effect, Model, Msg, Preference, Remembered, Seek, Update, ViewForm};
+use view::EntityRef;
 
-/// A hand on the time line rests once it has not moved for so long.
-const HAND_RESTS_MS: f64 = 100.0;
+use super::library::LibraryMsg;
+use super::refresh::Derived;
+use super::{Effect, Model, Msg, Preference, Remembered, Update, ViewForm};
+pub(crate) use inputs::Submission;
 
 impl Model {
-    /// Takes in a message. Frames do their work in [`Model::work`], slice by slice.
+    /// Handles a message, and returns what the browser has to do for it.
     pub(crate) fn update(&mut self, msg: Msg) -> Update {
+        // A message that needs the library's texts or scenarios waits until they are downloaded.
         if let Some(waiting) = &mut self.awaiting_library
             && msg.needs_library()
         {
@@ -29,62 +37,52 @@ impl Model {
             }
             return self.use_library(LibraryMsg::Fetch);
         }
-        let has_come_to_rest = self.follow_hand(&msg);
-        if has_come_to_rest {
-            self.tell();
+
+        // Scrubbing leaves the action bar and the inspector behind, and the handler may read them.
+        let has_scrubbing_ended = self.playback.track_scrubbing(&msg);
+        if has_scrubbing_ended {
+            self.invalidate(Derived::Texts);
+            self.refresh();
         }
-        let mut update = self.route(msg);
-        update.redraw |= has_come_to_rest;
+
+        let mut update = match self.activity().filter(msg, || self.is_in_exercise()) {
+            Some(msg) => self.route(msg),
+            None => Update::nothing(),
+        };
+        self.refresh();
+        update.redraw |= has_scrubbing_ended;
         if update.redraw {
             self.fill_panels();
         }
         update
     }
 
-    /// Notes whether a hand moves over the time line. Returns whether it has just come to rest.
-    fn follow_hand(&mut self, msg: &Msg) -> bool {
-        let playback = &mut self.playback;
-        let was_scrubbing = playback.is_scrubbing();
-        if let Msg::Frame(ms) = msg {
-            playback.rest_due_ms -= ms;
-        } else if !matches!(msg, Msg::View(ViewMsg::Pointing(_))) {
-            playback.is_scrubbed = matches!(msg, Msg::Seek(Seek::Place(_)));
-            playback.rest_due_ms = if playback.is_scrubbed { HAND_RESTS_MS } else { 0.0 };
-        }
-        was_scrubbing && !playback.is_scrubbing()
-    }
-
+    /// Passes a message to its handler.
     fn route(&mut self, msg: Msg) -> Update {
-        if let Some(update) = self.redirect(&msg) {
-            return update;
-        }
         match msg {
-            Msg::Frame(ms) => self.begin_frame(ms),
+            Msg::Frame(elapsed_ms) => self.begin_frame(elapsed_ms),
             Msg::TogglePlay => self.toggle_play(),
-            Msg::SetSpeed(speed) => {
-                self.playback.clock.speed = speed.min(SPEEDS.len() - 1);
+            Msg::SetSpeed(index) => {
+                self.playback.clock.set_speed(index);
                 Update::redraw()
             }
             Msg::ToggleSkip => {
-                self.playback.clock.skip = match self.playback.clock.skip {
-                    Skip::Keep => Skip::Quiet,
-                    Skip::Quiet => Skip::Keep,
-                };
+                self.playback.clock.toggle_skip();
                 Update::redraw()
             }
             Msg::Seek(seek) => self.seek(seek),
             Msg::Step(step) => self.step(step),
             Msg::PlayAll => self.play_all(),
             Msg::Restart => self.restart(),
-            Msg::Exercise(msg) => self.exercise(msg),
+            Msg::Exercise(msg) => self.handle_exercise(msg),
             Msg::Open(id) => self.open(&id),
-            Msg::SetRelease(world, release) => self.set_release(world, release),
-            Msg::SetKnob(world, knob, value) => self.set_knob(world, knob, value),
+            Msg::SetRelease(cluster, release) => self.set_release(cluster, release),
+            Msg::SetKnob(cluster, behavior, value) => self.set_knob(cluster, behavior, value),
             Msg::World(msg) => self.change_worlds(msg),
             Msg::Branch(msg) => self.use_branches(msg),
             Msg::Bookmark(msg) => {
-                let shown = self.shown_at();
-                self.runs.shown.bookmarks.update(msg, shown);
+                let moment = self.shown_at();
+                self.runs.shown.bookmarks.update(msg, moment);
                 Update { redraw: true, effects: vec![self.kept()] }
             }
             Msg::Unit(unit) => {
@@ -95,17 +93,11 @@ impl Model {
             Msg::Build(msg) => self.use_forms(msg),
             Msg::Console(msg) => self.use_console(msg),
             Msg::Overlays(msg) => self.use_overlays(msg),
-            Msg::CarryOut(action) => self.carry_out(action),
-            Msg::Select(thing) => {
-                // Who lets go has read what is open, too.
-                let closed = if thing.is_none() { self.close_panels() } else { Vec::new() };
-                self.selected = if self.selected == thing { None } else { thing };
-                self.follow();
-                Update { redraw: true, effects: closed }
-            }
-            Msg::Hover(thing) => {
-                let redraw = self.hovered != thing;
-                self.hovered = thing;
+            Msg::CarryOut(input) => self.perform_saved(input),
+            Msg::Select(entity) => self.toggle_selection(entity),
+            Msg::Hover(entity) => {
+                let redraw = self.hovered != entity;
+                self.hovered = entity;
                 Update { redraw, effects: Vec::new() }
             }
             Msg::Graph(msg) => self.use_graph(msg),
@@ -129,21 +121,35 @@ impl Model {
         }
     }
 
-    fn close_panels(&mut self) -> Vec<Effect> {
-        self.console.answered_from = None;
-        self.side.close_answer().into_iter().collect()
+    /// Selects an entity, or deselects it if it is selected already. `None` deselects, and also
+    /// closes the console's last answer and the *Why?* panel.
+    fn toggle_selection(&mut self, entity: Option<EntityRef>) -> Update {
+        let mut effects = Vec::new();
+        if entity.is_none() {
+            self.console.answered_from = None;
+            effects.extend(self.side.close_answer());
+        }
+        self.select(if self.selected == entity { None } else { entity });
+        Update { redraw: true, effects }
     }
 
+    /// Sets the selection. The side panel follows with the entity's inspector.
+    pub(super) fn select(&mut self, entity: Option<EntityRef>) {
+        self.selected = entity;
+        self.invalidate(Derived::InspectorTab);
+    }
+
+    /// Applies a preference, and saves it in browser storage for the next visit.
     fn prefer(&mut self, preference: Preference) -> Update {
         let effects = match preference {
             Preference::Lang(lang) => {
                 self.lang = lang;
-                self.tell();
+                self.invalidate(Derived::Texts);
                 let mut effects = vec![
                     Effect::SetLang(lang),
                     Effect::Remember(Remembered::Lang, lang.tag().to_owned()),
                 ];
-                effects.extend(self.translate_overlays().map(Effect::Then));
+                effects.extend(self.overlays.rebuild_msg().map(Effect::Then));
                 effects
             }
             Preference::Theme(theme) => {
@@ -170,19 +176,18 @@ impl Model {
                 }
                 vec![Effect::Remember(Remembered::ViewForm, form.name().to_owned())]
             }
-            Preference::Shortcuts(on) => {
-                self.settings.shortcuts = on;
-                vec![Effect::Remember(
-                    Remembered::Shortcuts,
-                    if on { "on" } else { "off" }.to_owned(),
-                )]
+            Preference::Shortcuts(are_enabled) => {
+                self.settings.shortcuts = are_enabled;
+                let value = if are_enabled { "on" } else { "off" };
+                vec![Effect::Remember(Remembered::Shortcuts, value.to_owned())]
             }
         };
         Update { redraw: true, effects }
     }
 }
 
-/// Has it remembered that a preference is `set`, as `word`, or that it is as the system has it.
-fn remember_if(name: Remembered, set: bool, word: &str) -> Effect {
-    Effect::Remember(name, if set { word } else { "auto" }.to_owned())
+/// Returns the effect that stores `value` for a preference that is set, and `auto` for one that
+/// follows the system.
+fn remember_if(name: Remembered, is_set: bool, value: &str) -> Effect {
+    Effect::Remember(name, if is_set { value } else { "auto" }.to_owned())
 }

@@ -1,5 +1,7 @@
-//! Which scene is shown, and of which clusters. A step's `look` decides while the run follows its
-//! scenario, and the events decide in free play. The visitor's choice overrides both.
+//! Chooses the *scene* (zoom level, layers and subject of the picture) and its *sides* (which
+//! clusters get a panel). While the run follows its scenario, the `look` line of the current step
+//! decides, and in free play the events do. The visitor's choices override both. Start at
+//! [`SceneChooser::choose_scene`].
 
 use figure::staging::{self, Sides};
 use scenario::{Scenario, Step};
@@ -23,7 +25,7 @@ const LONGEST_UNSETTLED_MS: u64 = 90 * SECOND;
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum ViewMsg {
-    /// Go close to the Region that matters most.
+    /// Zoom into the Region that matters most.
     OneRegion,
     WholeCluster,
     Layer(Layer),
@@ -35,28 +37,32 @@ pub(crate) enum ViewMsg {
     Pointing(bool),
 }
 
-/// The scene on the screen, and the visitor's wishes for it.
+/// The scene on the screen, and the visitor's choices for it.
 #[derive(Debug, Default)]
 pub(crate) struct Viewing {
     pub(crate) scene: Scene,
     /// The clusters that it should show. Fewer may fit.
     pub(crate) sides: Sides,
+    /// The zoom level and the layers that the visitor has chosen.
     pub(crate) choice: Choice,
+    /// Whether the visitor wants all clusters shown even while they look alike.
     pub(crate) wants_both: bool,
     /// The cluster that is shown where only one fits.
     pub(crate) side: usize,
     pub(super) shows_all_regions: bool,
-    /// While the mouse is over the scene: the stores that had cards of their own when it came.
+    /// While the mouse is over the scene: the stores that had cards of their own when it entered.
+    /// They keep them, so that nothing moves away under the pointer.
     pub(super) pointed: Option<Vec<StoreId>>,
-    /// The scene before the visitor's choice.
+    /// The scene before the visitor's choices are applied.
     directed: Scene,
-    /// The large value when the clusters were last at rest. It does not follow passing differences.
+    /// The measure by which the clusters differed when they were last at rest. The picture shows it
+    /// in large type, so it must not change with each passing difference.
     measure: Option<Measure>,
     pub(super) split: Split,
 }
 
-/// The search for the moment at which the clusters are revealed to differ: they are at rest, and
-/// differ in a value. They stay apart from then on, so that the layout does not flicker.
+/// The search for the moment from which the clusters are shown side by side: they are at rest, and
+/// differ in a measure. They stay apart from then on, so that the layout does not flicker.
 #[derive(Debug, Default)]
 pub(super) struct Split {
     searched_to: Millis,
@@ -65,24 +71,27 @@ pub(super) struct Split {
 }
 
 impl Split {
-    /// Searches the views that were recorded since the last call.
+    /// Searches the frames that were recorded since the last call for the first in which the
+    /// clusters differ, and either are at rest or have differed for a long time.
     pub(super) fn search(&mut self, timeline: &Timeline) {
         let frames = timeline.frames();
         // A command can replace the view of the moment that was searched last.
-        let known = frames.partition_point(|frame| frame.at < self.searched_to);
-        for frame in &frames[known..] {
+        let first_new = frames.partition_point(|frame| frame.at < self.searched_to);
+        for frame in &frames[first_new..] {
             if self.at.is_some() {
                 return;
             }
             self.searched_to = frame.at;
+
             let views = Vec::from_iter(&frame.worlds);
             if are_alike(frame) || differing_measure(&views, &Scene::default()).is_none() {
                 self.differ_since = None;
                 continue;
             }
-            let since = *self.differ_since.get_or_insert(frame.at);
+
+            let differ_since = *self.differ_since.get_or_insert(frame.at);
             if views.iter().all(|view| is_at_rest(view))
-                || frame.at.since(since) >= LONGEST_UNSETTLED_MS
+                || frame.at.since(differ_since) >= LONGEST_UNSETTLED_MS
             {
                 self.at = Some(frame.at);
             }
@@ -114,37 +123,33 @@ impl Staged {
         &session.run().scenario().steps[self.step]
     }
 
-    /// The sides of the step. A contrast is revealed when its step has ended, and not before.
+    /// The clusters that the step shows. While it plays, those of the step before stay, so that a
+    /// difference between the clusters is revealed only when the step has ended.
     fn sides_in(self, session: &Session) -> Sides {
-        let steps = &session.run().scenario().steps;
-        let at_end = |step: usize| {
-            let frame = session.timeline().seek(session.run().last_moment(step)?)?;
-            Some(staging::sides_of(
-                &steps[step],
-                &session.releases(),
-                &Vec::from_iter(&frame.worlds),
-            ))
-        };
-        let sides = match self.step.checked_sub(1) {
-            Some(before) if !self.is_done => at_end(before),
-            Some(_) | None => at_end(self.step),
-        };
-        sides.unwrap_or_default()
+        let step = if self.is_done { self.step } else { self.step.saturating_sub(1) };
+        let Some(end) = session.run().last_moment(step) else { return Sides::default() };
+        let Some(frame) = session.timeline().seek(end) else { return Sides::default() };
+        let views: Vec<&ClusterView> = frame.worlds.iter().collect();
+        staging::sides_of(&session.run().scenario().steps[step], &session.releases(), &views)
     }
 }
 
-/// The facts of the moment on the screen that its scene depends on.
+/// The facts about the shown moment that the choice of its scene depends on.
 pub(super) struct Cues {
+    /// The step that determines the scene, if any.
     pub(super) staged: Option<Staged>,
     /// The last step that had begun.
     pub(super) last_step: Option<usize>,
     pub(super) is_in_course: bool,
+    /// Whether an earlier moment than the newest is shown.
     pub(super) is_looking_back: bool,
     /// Whether a single write is being shown.
     pub(super) is_writing: bool,
 }
 
 impl Viewing {
+    /// Records a choice of the visitor. It takes effect with the next
+    /// [`SceneChooser::choose_scene`].
     pub(super) fn update(
         &mut self,
         msg: ViewMsg,
@@ -152,40 +157,41 @@ impl Viewing {
         selected: Option<EntityRef>,
         pictures: &Pictures,
     ) {
-        if matches!(msg, ViewMsg::OneRegion | ViewMsg::WholeCluster) {
-            // Who chooses a distance wants to see the picture.
-            if self.scene.layers.has(Layer::Monitoring) {
-                self.choice.set_layer(Layer::Monitoring, false);
-            }
+        // A visitor who chooses a zoom level wants to see the picture, which the monitoring covers.
+        let is_zoom = matches!(msg, ViewMsg::OneRegion | ViewMsg::WholeCluster);
+        if is_zoom && self.scene.layers.has(Layer::Monitoring) {
+            self.choice.set_layer(Layer::Monitoring, false);
         }
+
         match msg {
             ViewMsg::OneRegion => {
-                let preferred = selected.and_then(EntityRef::region);
+                let selected_region = selected.and_then(EntityRef::region);
                 let worst = || worst_region(&Vec::from_iter(&frame.worlds), None);
-                let region = self.scene.region().or(self.directed.region()).or(preferred);
+                let region = self.scene.region().or(self.directed.region()).or(selected_region);
                 self.choice.distance = region.or_else(worst).map(Distance::Region);
             }
             ViewMsg::WholeCluster => self.choice.distance = Some(Distance::Cluster),
             ViewMsg::Layer(layer) => self.choice.set_layer(layer, !self.scene.layers.has(layer)),
             ViewMsg::ToggleBoth => self.wants_both = !self.wants_both,
-            ViewMsg::Side(side) => self.side = side,
+            ViewMsg::Side(cluster) => self.side = cluster,
             ViewMsg::Pointing(true) => self.pointed = Some(pictures.single_stores()),
             ViewMsg::Pointing(false) => self.pointed = None,
         }
     }
 
-    /// Forgets what was chosen for another cluster.
+    /// Drops the choices that were made for another scenario. The mouse stays over the scene.
     pub(super) fn forget_cluster(&mut self) {
         *self =
             Viewing { pointed: self.pointed.as_ref().map(|_| Vec::new()), ..Viewing::default() };
     }
 
-    /// Returns the distance to the scenes.
+    /// Drops the visitor's zoom level, so that the steps and the events decide again.
     pub(super) fn release_distance(&mut self) {
         self.choice.distance = None;
     }
 
-    /// Shows or hides the Regions that the whole cluster leaves out, if that is on the screen.
+    /// Shows or hides the Regions that the picture of the whole cluster leaves out. Does nothing in
+    /// any other scene.
     pub(super) fn toggle_all_regions(&mut self) {
         if self.scene.distance == Distance::Cluster && self.scene.subject != Subject::Lookups {
             self.shows_all_regions = !self.shows_all_regions;
@@ -195,8 +201,8 @@ impl Viewing {
     /// Lets a lesson's new stage decide between the picture and the monitoring, since its text
     /// speaks of one of them. The task begins with what the last step showed.
     pub(super) fn follow_monitoring(&mut self, stage: Stage, scenario: &Scenario) {
-        let last_look = lesson_steps(scenario).rev().find_map(|it| it.1.looks.first());
-        let was_shown = last_look.is_some_and(|look| look.with.has(Layer::Monitoring));
+        let last_scene = lesson_steps(scenario).rev().find_map(|(_, step)| step.looks.first());
+        let was_shown = last_scene.is_some_and(|scene| scene.with.has(Layer::Monitoring));
         match stage {
             Stage::Task => self.choice.set_layer(Layer::Monitoring, was_shown),
             Stage::Before(_) => self.choice.release_layer(Layer::Monitoring),
@@ -204,33 +210,20 @@ impl Viewing {
         }
     }
 
-    /// Chooses the scene and its sides for the moment that is shown.
+    /// Chooses the scene and its sides for the shown moment: first as the step or the events
+    /// suggest, and then with the visitor's choices.
     pub(super) fn direct(&mut self, session: &Session, frame: &Frame, cues: &Cues) {
-        let views = Vec::from_iter(&frame.worlds);
-        let staged = cues.staged.filter(|it| !it.step_in(session).looks.is_empty());
-        if let Some(staged) = staged {
-            let (scenario, step) = (session.run().scenario(), staged.step_in(session));
-            let mut scene = staging::scene_in(scenario, step).unwrap_or_default();
-            if cues.is_in_course && !staged.is_done && scene.subject != Subject::Lookups {
-                // The stores that the result points at would answer the lesson's question.
-                scene.stores.clear();
-            }
-            (self.directed, self.sides) = (scene, staged.sides_in(session));
+        let views: Vec<&ClusterView> = frame.worlds.iter().collect();
+        let scene_step = cues.staged.filter(|staged| !staged.step_in(session).looks.is_empty());
+        if let Some(scene_step) = scene_step {
+            self.follow_step(scene_step, session, cues.is_in_course);
         } else if self.pointed.is_none() || cues.is_looking_back {
-            // Free play keeps the last step's distance. A lesson's task needs the whole cluster.
-            let distance =
-                if cues.is_in_course { Distance::Cluster } else { self.directed.distance };
-            self.directed = Scene::following(&views, distance);
-            let is_split = self.split.at.is_some_and(|at| at <= frame.at);
-            let was_contrast = cues
-                .last_step
-                .is_some_and(|step| Staged { step, is_done: true }.sides_in(session) == Sides::All);
-            self.sides = if is_split || was_contrast { Sides::All } else { Sides::Shared };
+            // Events must not change the scene under the mouse.
+            self.follow_events(&views, frame.at, session, cues);
         }
 
-        // The visitor's wishes override what the step or the events have chosen.
         let mut scene = self.directed.clone();
-        if staged.is_none() {
+        if scene_step.is_none() {
             // A single write is shown with the acknowledgements that commit it.
             scene.layers = scene.layers.with(Layer::Raft, cues.is_writing);
         }
@@ -238,10 +231,13 @@ impl Viewing {
         self.sides = match self.sides {
             _ if views.len() == 1 => Sides::Shared,
             _ if self.wants_both || views.len() > 2 => Sides::All,
+            // One picture cannot stand for clusters that look different.
             Sides::Shared if !are_alike(frame) => Sides::One(self.side.min(views.len() - 1)),
             sides @ (Sides::Shared | Sides::One(_) | Sides::All) => sides,
         };
-        if self.sides == Sides::All && staged.is_none() {
+
+        // Side by side, free play points out the measure in which the clusters differ.
+        if self.sides == Sides::All && scene_step.is_none() {
             if self.measure.is_none() || views.iter().all(|view| is_at_rest(view)) {
                 self.measure = differing_measure(&views, &scene);
             }
@@ -250,11 +246,42 @@ impl Viewing {
         self.scene = scene;
     }
 
-    /// Those of `count` clusters that have a panel in a scene of this size.
+    /// Takes the base scene and the sides from the `look` line of a step.
+    fn follow_step(&mut self, scene_step: Staged, session: &Session, is_in_course: bool) {
+        let step = scene_step.step_in(session);
+        let mut scene = staging::scene_in(session.run().scenario(), step).unwrap_or_default();
+        if is_in_course && !scene_step.is_done && scene.subject != Subject::Lookups {
+            // The stores that the result points at would answer the lesson's question.
+            scene.stores.clear();
+        }
+        self.directed = scene;
+        self.sides = scene_step.sides_in(session);
+    }
+
+    /// Chooses the base scene and the sides for free play, from the `views` at the shown moment.
+    fn follow_events(
+        &mut self,
+        views: &[&ClusterView],
+        shown_at: Millis,
+        session: &Session,
+        cues: &Cues,
+    ) {
+        // Free play keeps the last step's zoom level. A lesson's task needs the whole cluster.
+        let zoom = if cues.is_in_course { Distance::Cluster } else { self.directed.distance };
+        self.directed = Scene::following(views, zoom);
+
+        let have_split = self.split.at.is_some_and(|split_at| shown_at >= split_at);
+        let last_step_showed_all = cues
+            .last_step
+            .is_some_and(|step| Staged { step, is_done: true }.sides_in(session) == Sides::All);
+        self.sides = if have_split || last_step_showed_all { Sides::All } else { Sides::Shared };
+    }
+
+    /// The indices of those of `count` clusters that have a panel in a scene of this size.
     pub(super) fn shown_worlds(&self, count: usize, size: Option<Size>) -> Vec<usize> {
         match self.sides {
             Sides::Shared => vec![0],
-            Sides::One(world) => vec![world.min(count - 1)],
+            Sides::One(cluster) => vec![cluster.min(count - 1)],
             Sides::All if self.has_switch(count, size) => vec![self.side.min(count - 1)],
             Sides::All => (0..count).collect(),
         }

@@ -1,80 +1,95 @@
-//! The worlds: their releases and knobs, one more, or one fewer. Each time the run is replayed.
+//! Changes the clusters that a run compares: their releases and behaviors, and their number. Each
+//! change edits the run's record, and replays the run from it.
 
-use scenario::MOST_WORLDS;
-use scenario::{Record, RunInput, Target};
+use scenario::{ClusterConfig, MOST_WORLDS, Record, RunInput, Target};
 use sim::Release;
 use view::words::knob::{Knob, release_of};
 
 use super::session::OnReady;
-use super::{Model, Notice, Session, Update, WorldKnobs};
+use super::{Model, Notice, Session, Update};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum WorldMsg {
-    /// One more, like this one.
+    /// Add a copy of the cluster at this index.
     Copy(usize),
-    /// Without this one. The run with it is kept.
+    /// Remove the cluster at this index. The run that has it is saved, for Undo.
     Remove(usize),
 }
 
 impl Model {
+    /// Adds or removes a cluster, and replays the run.
     pub(super) fn change_worlds(&mut self, msg: WorldMsg) -> Update {
         let mut record = self.runs.shown.record().into_owned();
-        let worlds = record.worlds.len();
+        let count = record.worlds.len();
         match msg {
-            WorldMsg::Copy(world) if world < worlds && worlds < MOST_WORLDS => {
-                record.worlds.push(record.worlds[world]);
-                copy_actions(&mut record, world, worlds);
+            WorldMsg::Copy(cluster) if cluster < count && count < MOST_WORLDS => {
+                record.worlds.push(record.worlds[cluster]);
+                copy_actions(&mut record, cluster, count);
                 self.viewing.wants_both = true;
+                self.show_worlds(record)
             }
-            WorldMsg::Remove(world) if world < worlds && 1 < worlds => {
-                record.worlds.remove(world);
-                forget_actions(&mut record, world);
+            WorldMsg::Remove(cluster) if cluster < count && count > 1 => {
+                record.worlds.remove(cluster);
+                forget_actions(&mut record, cluster);
                 self.console.target = None;
-                let before = self.runs.shown.number;
+
+                // The run with the cluster is saved, so that Undo can bring it back.
+                let old_number = self.runs.shown.number;
                 let session = self.session_of(record);
                 self.change_run(|runs| runs.show_beside(session));
-                self.notice = Some(Notice::Removed(before));
-                return Update { redraw: true, effects: vec![self.kept()] };
+                self.notice = Some(Notice::Removed(old_number));
+                Update { redraw: true, effects: vec![self.kept()] }
             }
-            WorldMsg::Copy(_) | WorldMsg::Remove(_) => return Update::nothing(),
+            WorldMsg::Copy(_) | WorldMsg::Remove(_) => Update::nothing(),
         }
-        self.show_worlds(record)
     }
 
-    pub(super) fn set_release(&mut self, world: usize, release: Release) -> Update {
-        self.set_knobs(world, (Some(release), release.knobs()))
+    pub(super) fn set_release(&mut self, cluster: usize, release: Release) -> Update {
+        self.set_knobs(cluster, ClusterConfig::from_release(release))
     }
 
-    pub(super) fn set_knob(&mut self, world: usize, knob: Knob, value: usize) -> Update {
-        let Some((_, knobs)) = self.runs.shown.knobs().get(world).copied() else {
+    /// Sets one behavior of a cluster to its value at `value_index`. The cluster then counts as the
+    /// release that has these behaviors, or else as a mixture.
+    pub(super) fn set_knob(
+        &mut self,
+        cluster: usize,
+        behavior: Knob,
+        value_index: usize,
+    ) -> Update {
+        let Some(config) = self.runs.shown.knobs().get(cluster).copied() else {
             return Update::nothing();
         };
-        let knobs = knob.set(knobs, value);
-        self.set_knobs(world, (release_of(&knobs), knobs))
+        let behaviors = behavior.set(config.behaviors, value_index);
+        self.set_knobs(cluster, ClusterConfig { release: release_of(&behaviors), behaviors })
     }
 
-    fn set_knobs(&mut self, world: usize, knobs: WorldKnobs) -> Update {
+    /// Gives a cluster another release or other behaviors, and replays the run.
+    fn set_knobs(&mut self, cluster: usize, config: ClusterConfig) -> Update {
         let mut record = self.runs.shown.record().into_owned();
-        let Some(own) = record.worlds.get_mut(world) else { return Update::nothing() };
-        *own = knobs;
-        let needed = self.runs.shown.scenario.releases[0];
-        let warning = Notice::ExerciseNeeds(needed);
-        if world == 0 && knobs.0 == Some(needed) {
-            self.notice.take_if(|notice| *notice == warning);
-        } else if world == 0 && self.shows_exercise() {
-            self.notice = Some(warning);
+        let Some(recorded) = record.worlds.get_mut(cluster) else { return Update::nothing() };
+        *recorded = config;
+
+        // An exercise needs the scenario's faulty release in the first cluster.
+        if cluster == 0 {
+            let faulty_release = self.runs.shown.scenario.releases[0];
+            let warning = Notice::ExerciseNeeds(faulty_release);
+            if config.release == Some(faulty_release) {
+                self.notice.take_if(|notice| *notice == warning);
+            } else if self.shows_exercise() {
+                self.notice = Some(warning);
+            }
         }
         self.show_worlds(record)
     }
 
-    /// Shows the run with the same inputs in other worlds, in its place.
+    /// Replaces the current run with that of `record`, which has other clusters.
     fn show_worlds(&mut self, record: Record) -> Update {
         let session = self.session_of(record);
         self.change_run(|runs| runs.replace(session));
         Update { redraw: true, effects: vec![self.kept()] }
     }
 
-    /// The run on the screen with another record.
+    /// A new session with the current scenario and bookmarks, but another record.
     fn session_of(&self, record: Record) -> Session {
         let shown = &self.runs.shown;
         let mut session = Session::open(shown.scenario.clone(), record, OnReady::default());
@@ -83,43 +98,45 @@ impl Model {
     }
 }
 
-/// What was done in `world` alone is done in its copy, too.
-fn copy_actions(record: &mut Record, world: usize, copy: usize) {
+/// Repeats each input that is only for the cluster `original` for its new `copy`, too.
+fn copy_actions(record: &mut Record, original: usize, copy: usize) {
     let mut inputs = Vec::with_capacity(record.inputs.len());
     for input in record.inputs.drain(..) {
-        let mut twin = input.clone();
-        let is_its_own = match &mut twin.action {
-            RunInput::Issue { target: Target::One(one), .. }
-            | RunInput::SetKnobs { world: one, .. }
-                if *one == world =>
-            {
-                *one = copy;
-                true
-            }
-            RunInput::StartStep(_)
-            | RunInput::Issue { .. }
-            | RunInput::SetKnobs { .. }
-            | RunInput::NameCause(_) => false,
-        };
+        let mut repeated = input.clone();
         inputs.push(input);
-        inputs.extend(is_its_own.then_some(twin));
+        if let Some(cluster) = single_cluster(&mut repeated.action)
+            && *cluster == original
+        {
+            *cluster = copy;
+            inputs.push(repeated);
+        }
     }
     record.inputs = inputs;
 }
 
-/// Takes out what was done in `world` alone; the worlds behind it move up.
-fn forget_actions(record: &mut Record, world: usize) {
-    record.inputs.retain_mut(|input| match &mut input.action {
-        RunInput::Issue { target: Target::One(one), .. }
-        | RunInput::SetKnobs { world: one, .. } => {
-            let is_kept = *one != world;
-            *one -= usize::from(world < *one);
-            is_kept
+/// Drops the inputs that were only for the `removed` cluster, and renumbers the clusters after it.
+fn forget_actions(record: &mut Record, removed: usize) {
+    record.inputs.retain_mut(|input| {
+        let Some(cluster) = single_cluster(&mut input.action) else { return true };
+        if *cluster == removed {
+            return false;
         }
+        if *cluster > removed {
+            *cluster -= 1;
+        }
+        true
+    });
+}
+
+/// The index of the one cluster that an input is for. `None` if it is for all.
+fn single_cluster(input: &mut RunInput) -> Option<&mut usize> {
+    match input {
+        RunInput::Issue { target: Target::One(cluster), .. }
+        | RunInput::SetKnobs { world: cluster, .. } => Some(cluster),
         RunInput::StartStep(_)
         | RunInput::Issue { target: Target::All, .. }
-        | RunInput::NameCause(_) => true,
-    });
+        | RunInput::NameCause(_) => None,
+    }
 }
 
 #[cfg(test)]

@@ -1,9 +1,9 @@
-//! The console's line editor: history and completion.
+//! The console's line editor, built on `reedline`: history, completion and hints.
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use anstream::ColorChoice;
 use anyhow::Result;
@@ -20,16 +20,16 @@ use crate::terminal::DIM;
 /// How many lines the history keeps.
 const KEPT: usize = 1_000;
 
-/// The name by which a key opens the menu of completions.
+/// The name of the completion menu, by which the Tab key's binding refers to it.
 const MENU: &str = "completions";
 
-/// What was typed.
+/// The result of one prompt.
 pub(super) enum Typed {
     /// A line, or several that were pasted.
     Lines(String),
-    /// The line was given up with Ctrl-C.
+    /// The line was abandoned with Ctrl-C.
     Nothing,
-    /// Ctrl-D.
+    /// The user ended the input with Ctrl-D.
     End,
 }
 
@@ -40,11 +40,14 @@ pub(super) struct Editor {
 }
 
 impl Editor {
+    /// An editor with Emacs key bindings, completion on Tab, and a history that is kept in a file.
     pub(super) fn new() -> Editor {
-        let words = Words::default();
+        // Tab opens the completion menu, or moves to its next entry if it is open.
         let mut keys = default_emacs_keybindings();
-        let complete = vec![ReedlineEvent::Menu(MENU.to_owned()), ReedlineEvent::MenuNext];
-        keys.add_binding(KeyModifiers::NONE, KeyCode::Tab, ReedlineEvent::UntilFound(complete));
+        let on_tab = vec![ReedlineEvent::Menu(MENU.to_owned()), ReedlineEvent::MenuNext];
+        keys.add_binding(KeyModifiers::NONE, KeyCode::Tab, ReedlineEvent::UntilFound(on_tab));
+
+        let words = Words::default();
         let menu = Box::new(ColumnarMenu::default().with_name(MENU));
         let has_colors = anstream::AutoStream::choice(&std::io::stdout()) != ColorChoice::Never;
         let mut editor = Reedline::create()
@@ -56,17 +59,19 @@ impl Editor {
             .with_partial_completions(true)
             .with_ansi_colors(has_colors)
             .use_bracketed_paste(true);
-        // To go on without a history is better than not to.
-        let history = history_file().and_then(|file| FileBackedHistory::with_file(KEPT, file).ok());
-        if let Some(history) = history {
+
+        // The console also works if the history file cannot be opened.
+        if let Some(file) = history_file()
+            && let Ok(history) = FileBackedHistory::with_file(KEPT, file)
+        {
             editor = editor.with_history(Box::new(history));
         }
         Editor { editor, words }
     }
 
-    /// Reads a line that can name what is in this cluster.
+    /// Shows the prompt and reads the input. Completion offers the names in `cluster`.
     pub(super) fn read(&mut self, prompt: String, cluster: &Cluster) -> Result<Typed> {
-        *self.words.0.lock().unwrap_or_else(PoisonError::into_inner) = names(cluster);
+        *self.words.names() = names(cluster);
         let signal = self.editor.read_line(&Line(prompt))?;
         if let Signal::Success(lines) = signal {
             return Ok(Typed::Lines(lines));
@@ -75,14 +80,17 @@ impl Editor {
     }
 }
 
-/// `regionscope/history` in the folder for such things.
+/// The path of the history file, in the user's folder for application state.
 fn history_file() -> Option<PathBuf> {
-    let folder = ["XDG_STATE_HOME", "LOCALAPPDATA"].into_iter().find_map(std::env::var_os);
-    let folder = folder.map(PathBuf::from);
-    let folder = folder.or_else(|| Some(std::env::home_dir()?.join(".local").join("state")))?;
-    Some(folder.join("regionscope").join("history"))
+    let state_folder =
+        match ["XDG_STATE_HOME", "LOCALAPPDATA"].into_iter().find_map(std::env::var_os) {
+            Some(folder) => PathBuf::from(folder),
+            None => std::env::home_dir()?.join(".local").join("state"),
+        };
+    Some(state_folder.join("regionscope").join("history"))
 }
 
+/// The cluster's stores, Regions, tables and zones, for completion.
 fn names(cluster: &Cluster) -> Names {
     let zones = cluster.pd().stores().values().filter_map(|store| store.meta.labels.get("zone"));
     Names {
@@ -93,32 +101,39 @@ fn names(cluster: &Cluster) -> Names {
     }
 }
 
-/// Completes commands and the names of what there is.
+/// Completes commands, and the names of the cluster's stores, Regions, tables and zones. The names
+/// are shared, because the editor owns clones of this and they are updated before each prompt.
 #[derive(Clone, Default)]
 struct Words(Arc<Mutex<Names>>);
 
 impl Words {
+    fn names(&self) -> MutexGuard<'_, Names> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
     fn of(&self, line: &str) -> Completion {
-        complete(line, &self.0.lock().unwrap_or_else(PoisonError::into_inner))
+        complete(line, &self.names())
     }
 }
 
 impl Completer for Words {
+    /// The suggestions for the word before the cursor.
     fn complete(&mut self, line: &str, cursor: usize) -> CompletionResult {
         let completion = self.of(&line[..cursor]);
         let span = Span::new(completion.from, cursor);
-        let words = completion.words.into_iter().map(|word| Suggestion {
+        let suggestions = completion.words.into_iter().map(|word| Suggestion {
             value: word.text,
             span,
             append_whitespace: true,
             ..Suggestion::default()
         });
-        CompletionResult::fresh(words.collect::<Vec<_>>())
+        CompletionResult::fresh(suggestions.collect::<Vec<_>>())
     }
 }
 
-/// Shows what stands next in a command, such as `STORE`. It is read, not typed.
+/// Shows a placeholder for the next argument, such as `STORE`. The user cannot accept it as input.
 impl Hinter for Words {
+    /// The dimmed hint after the cursor: the alternatives for the next word, once a space is typed.
     fn handle(
         &mut self,
         line: &str,
@@ -141,7 +156,7 @@ impl Hinter for Words {
     }
 }
 
-/// What stands before the line.
+/// A prompt that consists only of this text, on the left.
 struct Line(String);
 
 impl Prompt for Line {

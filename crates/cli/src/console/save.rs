@@ -10,7 +10,7 @@ use crate::output;
 
 /// Writes the run to a file that is new, empty, or holds a run that was saved earlier.
 pub(super) fn save(run: &Run, path: &Path) -> Result<()> {
-    let has_content = fs::metadata(path).is_ok_and(|file| file.is_file() && 0 < file.len());
+    let has_content = fs::metadata(path).is_ok_and(|file| file.is_file() && file.len() > 0);
     ensure!(
         !has_content || fs::read_to_string(path).is_ok_and(|text| is_saved_run(&text)),
         "cannot write {}: it already exists, and is not a run that RegionScope saved",
@@ -20,13 +20,15 @@ pub(super) fn save(run: &Run, path: &Path) -> Result<()> {
     output::replace(path, |file| file.write_all(saved.file().as_bytes()))
 }
 
-/// Whether a text is laid out as [`Saved::file`] writes it. People write files in the same format,
-/// so it is not enough that it can be opened.
+/// Whether a text is laid out exactly as [`Saved::file`] writes it. That it parses is not enough,
+/// because people write files in the same format, and those must not be overwritten.
 fn is_saved_run(text: &str) -> bool {
-    let Some((head, _)) = text.split_once("\nrun\n") else { return false };
+    let Some((scenario_part, _)) = text.split_once("\nrun\n") else { return false };
     Saved::from_file("", text).is_ok_and(|Saved { scenario, .. }| {
-        // A library scenario is saved in full, in the wording of the version that saved it.
-        let is_from_library = revision::original(&scenario).is_some() && head.contains("\ntitle");
-        is_from_library || head == scenario.to_string()
+        // A library scenario is saved in full, in the wording of the version that saved it. So its
+        // text cannot be compared with the current one.
+        let is_from_library =
+            revision::original(&scenario).is_some() && scenario_part.contains("\ntitle");
+        is_from_library || scenario_part == scenario.to_string()
     })
 }

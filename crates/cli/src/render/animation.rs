@@ -1,4 +1,5 @@
-//! Frames as a GIF. With one palette and no dithering, a frame stores only what has changed.
+//! Encodes the frames of a story as a GIF. All frames share one palette without dithering, so each
+//! frame needs to store only the pixels that have changed.
 
 use std::borrow::Cow;
 use std::cmp::Reverse;
@@ -10,29 +11,36 @@ use resvg::tiny_skia::Pixmap;
 
 use super::raster::{MARK, Painter};
 
-/// The size of the animation: as wide as the column of a README.
-const SIZE: (u16, u16) = (960, 540);
+/// The size of the animation in pixels: as wide as the column of a README.
+const WIDTH: u16 = 960;
+const HEIGHT: u16 = 540;
 
-/// The palette's last place stands for a pixel that stays as it was.
+/// The number of colors in a GIF's palette.
+const PALETTE_SIZE: usize = 256;
+
+/// The palette's last index, which is transparent: the pixel keeps its color of the previous frame.
 const UNCHANGED: u8 = 255;
 
 type Color = [u8; 3];
 
-/// The file, which repeats without end.
+/// Encodes the frames as a GIF file that loops forever.
 pub(super) fn gif(frames: &[Frame], painter: &Painter) -> Result<Vec<u8>> {
-    let paint = |frame: &Frame| painter.paint(&frame.svg, SIZE.0.into());
+    // The palette comes from the still frames. Those of a movement use the nearest colors.
+    let paint = |frame: &Frame| painter.paint(&frame.svg, WIDTH.into());
     let stills = frames.iter().filter(|frame| frame.is_still).map(paint);
     let mut palette = Palette::of(&stills.collect::<Result<Vec<_>>>()?);
 
-    let mut colors = palette.colors.concat();
-    colors.resize(3 * 256, 0);
-    let mut encoder = gif::Encoder::new(Vec::new(), SIZE.0, SIZE.1, &colors)?;
+    let mut palette_bytes = palette.colors.concat();
+    palette_bytes.resize(size_of::<Color>() * PALETTE_SIZE, 0);
+    let mut encoder = gif::Encoder::new(Vec::new(), WIDTH, HEIGHT, &palette_bytes)?;
     encoder.set_repeat(gif::Repeat::Infinite)?;
     encoder.write_raw_extension(gif::Extension::Comment.into(), &[MARK.as_bytes()])?;
-    let mut shown = vec![UNCHANGED; usize::from(SIZE.0) * usize::from(SIZE.1)];
+
+    let mut on_screen = vec![UNCHANGED; usize::from(WIDTH) * usize::from(HEIGHT)];
     for frame in frames {
+        // Make the pixels that are already on the screen transparent.
         let mut changes = palette.places(&paint(frame)?);
-        for (new, old) in changes.iter_mut().zip(&mut shown) {
+        for (new, old) in changes.iter_mut().zip(&mut on_screen) {
             if new == old {
                 *new = UNCHANGED;
             } else {
@@ -40,11 +48,12 @@ pub(super) fn gif(frames: &[Frame], painter: &Painter) -> Result<Vec<u8>> {
             }
         }
         encoder.write_frame(&gif::Frame {
+            // GIF counts in hundredths of a second.
             delay: u16::try_from(frame.ms / 10)?,
             dispose: gif::DisposalMethod::Keep,
             transparent: Some(UNCHANGED),
-            width: SIZE.0,
-            height: SIZE.1,
+            width: WIDTH,
+            height: HEIGHT,
             buffer: Cow::Owned(changes),
             ..gif::Frame::default()
         })?;
@@ -52,44 +61,47 @@ pub(super) fn gif(frames: &[Frame], painter: &Painter) -> Result<Vec<u8>> {
     Ok(encoder.into_inner()?)
 }
 
-/// The commonest colors of a story. Its few flat colors stay exact, which a general quantizer would
-/// not promise, and the others are blends at their edges.
+/// The most frequent colors of a story. Its few flat colors stay exact, which a general quantizer
+/// would not guarantee. The other colors are the anti-aliased edges between those.
 struct Palette {
     colors: Vec<Color>,
-    /// The nearest place for each color that was asked for.
+    /// A cache of the index of the nearest palette color, for each color seen so far.
     nearest: BTreeMap<Color, u8>,
 }
 
 impl Palette {
+    /// Takes the most frequent colors of the pictures, and leaves the last index for `UNCHANGED`.
     fn of(pictures: &[Pixmap]) -> Palette {
         let mut counts: BTreeMap<Color, usize> = BTreeMap::new();
         for (color, count) in pictures.iter().flat_map(runs) {
             *counts.entry(color).or_default() += count;
         }
+
         let mut colors = Vec::from_iter(counts.keys().copied());
         colors.sort_by_key(|color| Reverse(counts[color]));
         colors.truncate(UNCHANGED.into());
         Palette { colors, nearest: BTreeMap::new() }
     }
 
-    /// The place in the palette for each pixel.
+    /// The index of the nearest palette color for each pixel of the picture.
     fn places(&mut self, picture: &Pixmap) -> Vec<u8> {
-        let mut places = Vec::new();
+        let mut indexes = Vec::new();
         for (color, count) in runs(picture) {
-            let distance = |other: &Color| -> u32 {
+            let squared_distance = |other: &Color| -> u32 {
                 color.iter().zip(other).map(|(a, b)| u32::from(a.abs_diff(*b)).pow(2)).sum()
             };
-            let place = self.nearest.entry(color).or_insert_with(|| {
-                let nearest = self.colors.iter().zip(0..).min_by_key(|(other, _)| distance(other));
-                nearest.map_or(0, |(_, place)| place)
+            let index = self.nearest.entry(color).or_insert_with(|| {
+                let nearest =
+                    self.colors.iter().zip(0..).min_by_key(|(other, _)| squared_distance(other));
+                nearest.map_or(0, |(_, index)| index)
             });
-            places.resize(places.len() + count, *place);
+            indexes.resize(indexes.len() + count, *index);
         }
-        places
+        indexes
     }
 }
 
-/// Each stretch of one color, with its length.
+/// Each run of consecutive pixels with the same color, as that color and the run's length.
 fn runs(picture: &Pixmap) -> impl Iterator<Item = (Color, usize)> {
     let runs = picture.pixels().chunk_by(|a, b| a == b);
     runs.map(|run| ([run[0].red(), run[0].green(), run[0].blue()], run.len()))

@@ -1,4 +1,4 @@
-//! Slides as pixels, with the fonts of this machine.
+//! Rasterizes SVG slides with the fonts installed on this machine, and encodes them as PNG.
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
@@ -10,7 +10,7 @@ use resvg::usvg::fontdb::{Database, Style};
 use resvg::usvg::{self, Font, FontData, FontKey, FontResolver, FontdbResolver};
 use view::Lang;
 
-/// The text in each picture by which RegionScope knows it for its own.
+/// The text in each image's metadata by which RegionScope recognizes its own files.
 pub(super) const MARK: &str = "Made by RegionScope";
 
 /// Families about as wide as the layout assumes, the best first.
@@ -27,30 +27,35 @@ const MONOSPACE: [&str; 5] =
 
 const INSTALL: &str = "Install one, such as the Debian package fonts-noto-cjk";
 
+/// The weight of a regular font face, as in CSS.
+const REGULAR_WEIGHT: u16 = 400;
+
+/// Rasterizes slides with the fonts for one language.
 pub(super) struct Painter {
     fonts: FontdbResolver,
-    /// Gives each text its family.
+    /// The CSS that assigns the chosen font families to the texts.
     style_sheet: String,
     /// The characters that no font has.
     missing: Mutex<BTreeSet<char>>,
 }
 
 impl Painter {
-    /// Chooses a font for a language.
+    /// Loads the system's fonts, and chooses the best ones for a language.
     pub(super) fn new(lang: Lang) -> Result<Painter> {
         let mut fonts = Database::new();
         fonts.load_system_fonts();
         Painter::with(fonts, lang)
     }
 
+    /// Chooses the best text family and monospace family among `fonts`. Fails if there is no font.
     fn with(fonts: Database, lang: Lang) -> Result<Painter> {
         let families = fonts.faces().flat_map(|face| &face.families);
         let installed = BTreeSet::from_iter(families.map(|(name, _)| name.as_str()));
-        let wanted = match lang {
+        let preferred = match lang {
             Lang::En => [&LATIN[..], &CHINESE, &["DejaVu Sans"]].concat(),
             Lang::Zh => [&CHINESE[..], &LATIN, &["DejaVu Sans"]].concat(),
         };
-        let family = wanted.iter().copied().find(|name| installed.contains(name));
+        let family = preferred.iter().copied().find(|name| installed.contains(name));
         let family = family.or(installed.first().copied());
         let family = family.with_context(|| format!("no font was found. {INSTALL}"))?;
         let monospace = MONOSPACE.into_iter().find(|name| installed.contains(name));
@@ -59,13 +64,13 @@ impl Painter {
             monospace.unwrap_or(family)
         );
 
-        // A label with a sign that its family lacks, such as ✓, is set in the first face that has
-        // the sign. So the upright faces of the wanted families come first.
+        // A label with a symbol that its family lacks, such as ✓, is set in the first face that has
+        // the symbol. So sort the upright, regular faces of the preferred families to the front.
         let mut faces = Vec::from_iter(fonts.faces().cloned());
         faces.sort_by_key(|face| {
-            let is_of = |name: &&str| face.families.iter().any(|(own, _)| own == name);
-            let place = wanted.iter().position(is_of).unwrap_or(wanted.len());
-            (place, face.style != Style::Normal, face.weight.0.abs_diff(400))
+            let is_family = |name: &&str| face.families.iter().any(|(family, _)| family == name);
+            let rank = preferred.iter().position(is_family).unwrap_or(preferred.len());
+            (rank, face.style != Style::Normal, face.weight.0.abs_diff(REGULAR_WEIGHT))
         });
         let mut sorted = Database::new();
         for face in faces {
@@ -75,18 +80,22 @@ impl Painter {
         Ok(Painter { fonts, style_sheet, missing: Mutex::default() })
     }
 
-    /// A slide in this width. Fails if it would have a box in place of a character.
+    /// Rasterizes a slide at `width` pixels. Fails if no font has one of its characters.
     pub(super) fn paint(&self, svg: &str, width: u32) -> Result<Pixmap> {
         let style_sheet = Some(self.style_sheet.clone());
         let options = usvg::Options { style_sheet, ..usvg::Options::default() };
         let resolvers = usvg::Resolvers { font: self, ..usvg::Resolvers::default() };
         let tree = usvg::Tree::from_data(svg.as_bytes(), &options, &resolvers)?;
+
+        // While the text was laid out, `select_fallback` has recorded the missing characters.
         let missing = self.missing.lock().expect("nothing panics with the lock");
         let missing = String::from_iter(missing.iter().take(10));
         ensure!(missing.is_empty(), "no font of this machine has “{missing}”. {INSTALL}");
 
-        let mut pixels = Pixmap::new(width, width * SLIDE.1 / SLIDE.0).context("it has no area")?;
-        let scale = width as f32 / SLIDE.0 as f32;
+        let (slide_width, slide_height) = SLIDE;
+        let height = width * slide_height / slide_width;
+        let mut pixels = Pixmap::new(width, height).context("it has no area")?;
+        let scale = width as f32 / slide_width as f32;
         resvg::render(&tree, Transform::from_scale(scale, scale), &mut pixels.as_mut());
         Ok(pixels)
     }
@@ -97,12 +106,13 @@ impl FontResolver for Painter {
         self.fonts.select_font(font)
     }
 
+    /// Finds another font for a character, and records the character if none has it.
     fn select_fallback(&self, c: char, font: &Font, used: &[FontKey]) -> Option<FontKey> {
-        let found = self.fonts.select_fallback(c, font, used);
-        if found.is_none() {
+        let fallback = self.fonts.select_fallback(c, font, used);
+        if fallback.is_none() {
             self.missing.lock().expect("nothing panics with the lock").insert(c);
         }
-        found
+        fallback
     }
 
     fn load(&self, key: FontKey) -> Option<FontData> {
@@ -110,8 +120,8 @@ impl FontResolver for Painter {
     }
 }
 
-/// The pixels as a PNG file. A slide is opaque, so they are the same with and without
-/// premultiplied alpha.
+/// Encodes the pixels as a PNG file with RegionScope's watermark. A slide is opaque, so their
+/// premultiplied alpha needs no conversion.
 pub(super) fn png(pixels: &Pixmap) -> Result<Vec<u8>> {
     let mut file = Vec::new();
     let mut encoder = png::Encoder::new(&mut file, pixels.width(), pixels.height());

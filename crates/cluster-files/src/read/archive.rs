@@ -1,5 +1,5 @@
-//! Unpacks gzip, tar and zip in memory. Nothing is written to a disk, so the paths in an archive
-//! are only names.
+//! Unpacks gzip, tar and zip in memory, within a budget of bytes and files. Nothing is written to
+//! disk, so the paths in an archive serve only as names.
 
 use std::cell::Cell;
 use std::io::{self, Read};
@@ -11,27 +11,33 @@ use super::{Reader, file, printable};
 use crate::Problem;
 use crate::problem::ArchiveFault;
 
-/// How many bytes one given file may unpack to.
+/// How many bytes one input file may unpack to.
 pub(crate) const UNPACKED_BYTES: u64 = 4 << 30;
 /// The largest zip file. Its directory is at its end, so it is held in memory.
 pub(crate) const ZIP_BYTES: u64 = 256 << 20;
-/// How many files one given file may contain.
+/// How many files one input file may contain.
 pub(crate) const FILES: u64 = 10_000;
-/// How many layers there may be. A `.log.gz` in a `.tar.gz` in a `.zip` has four.
+/// How deeply archives may be nested. A `.log.gz` in a `.tar.gz` in a `.zip` has four layers.
 pub(crate) const LAYERS: usize = 4;
 
-/// One block of tar, which has the last of all signatures.
+/// How many bytes are read to recognise a format: one tar block, as tar's signature lies furthest.
 const HEAD: u64 = 512;
 
-/// What is left of the limits while one given file is read.
+/// Where a tar header has its signature, `ustar`.
+const TAR_SIGNATURE: std::ops::Range<usize> = 257..263;
+/// How much of a long path in a tar archive is read.
+const MAX_PATH_BYTES: u64 = 4_096;
+
+/// What remains of the limits while one input file is unpacked.
 struct Budget {
     bytes: Cell<u64>,
     files: Cell<u64>,
-    /// The first fault that is known by name. Decoders pass errors on as plain `io::Error`s.
+    /// The first specific fault. It is kept here, as decoders pass on only plain `io::Error`s.
     fault: Cell<Option<ArchiveFault>>,
 }
 
 impl Budget {
+    /// Records `fault` unless there was an earlier one, and returns an error that stops reading.
     fn fail(&self, fault: ArchiveFault) -> io::Error {
         self.fault.set(self.fault.get().or(Some(fault)));
         io::ErrorKind::InvalidData.into()
@@ -45,54 +51,62 @@ impl<R: Read> Read for Limited<'_, R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         let Limited(input, budget) = self;
         let length = input.read(buffer)?;
-        let left = budget.bytes.get().checked_sub(length as u64);
-        budget.bytes.set(left.ok_or_else(|| budget.fail(ArchiveFault::TooLarge))?);
+        let bytes_left = budget.bytes.get().checked_sub(length as u64);
+        budget.bytes.set(bytes_left.ok_or_else(|| budget.fail(ArchiveFault::TooLarge))?);
         Ok(length)
     }
 }
 
-/// Reads a file, or the files in it. A fault of an archive becomes a [`Problem`].
-pub(super) fn read(all: &mut Reader, name: &str, input: &mut dyn Read) -> io::Result<()> {
-    read_within(all, name, input, UNPACKED_BYTES)
+/// Reads a file, or each file in it if it is an archive. A faulty archive becomes a [`Problem`].
+pub(super) fn read(reader: &mut Reader, name: &str, input: &mut dyn Read) -> io::Result<()> {
+    read_within(reader, name, input, UNPACKED_BYTES)
 }
 
-fn read_within(all: &mut Reader, name: &str, input: &mut dyn Read, bytes: u64) -> io::Result<()> {
-    let budget = Budget { bytes: bytes.into(), files: FILES.into(), fault: None.into() };
-    Unpacking { all, budget: &budget }.any(name, input, 0)
+fn read_within(
+    reader: &mut Reader,
+    name: &str,
+    input: &mut dyn Read,
+    max_bytes: u64,
+) -> io::Result<()> {
+    let budget = Budget { bytes: max_bytes.into(), files: FILES.into(), fault: None.into() };
+    Unpacking { all: reader, budget: &budget }.any(name, input, 0)
 }
 
+/// Unpacks one input file recursively, and passes each plain file in it to the reader.
 struct Unpacking<'a> {
     all: &'a mut Reader,
     budget: &'a Budget,
 }
 
 impl Unpacking<'_> {
-    /// Reads a file that `layers` archives are around.
+    /// Reads a plain file or an archive. `layers` is the number of archives around it.
     fn any(&mut self, name: &str, input: &mut dyn Read, layers: usize) -> io::Result<()> {
         let mut head = Vec::new();
         input.take(HEAD).read_to_end(&mut head)?;
         let input = &mut head.as_slice().chain(input);
+
+        let is_tar =
+            matches!(head.get(TAR_SIGNATURE), Some(b"ustar\0" | b"ustar ")) && head.contains(&0);
         let unpack = match head.as_slice() {
             [0x1F, 0x8B, ..] => Self::gzip,
             [b'P', b'K', 3, 4, ..] => Self::zip,
-            _ if matches!(head.get(257..263), Some(b"ustar\0" | b"ustar "))
-                && head.contains(&0) =>
-            {
-                Self::tar
-            }
+            _ if is_tar => Self::tar,
             _ => return file::read(self.all, name, &head, input),
         };
         if layers == LAYERS {
             return Err(self.budget.fail(ArchiveFault::TooDeep));
         }
-        let files = self.all.files.len();
+
+        let files_before = self.all.files.len();
         match unpack(self, name, input, layers + 1) {
+            // Errors travel up to the outermost archive, which reports them as one problem.
             Err(_) if layers == 0 => {
                 let fault = self.budget.fault.get().unwrap_or(ArchiveFault::Damaged);
                 self.all.snapshot.problems.push(Problem::Archive { file: name.to_owned(), fault });
                 Ok(())
             }
-            Ok(()) if self.all.files.len() == files => {
+            // An archive without any file counts as an empty file.
+            Ok(()) if self.all.files.len() == files_before => {
                 file::read(self.all, name, &[], &mut io::empty())
             }
             result => result,
@@ -106,8 +120,10 @@ impl Unpacking<'_> {
         io::copy(&mut unpacked, &mut io::sink()).map(drop)
     }
 
+    /// Reads each regular file of a tar archive. Fails if the archive is truncated.
     fn tar(&mut self, name: &str, input: &mut dyn Read, layers: usize) -> io::Result<()> {
-        // The crate holds a long path in memory whatever its length, so headers are taken raw.
+        // The `tar` crate would load a long path of any length into memory. So iterate over raw
+        // entries, where a long path is an entry of its own before its file.
         let mut long_path = Vec::new();
         let mut archive = tar::Archive::new(input);
         for entry in archive.entries()?.raw(true) {
@@ -115,10 +131,11 @@ impl Unpacking<'_> {
             let kind = entry.header().entry_type();
             if kind.is_gnu_longname() {
                 long_path.clear();
-                entry.take(4_096).read_to_end(&mut long_path)?;
+                entry.take(MAX_PATH_BYTES).read_to_end(&mut long_path)?;
                 long_path.pop_if(|last| *last == 0);
                 continue;
             }
+
             let mut path = std::mem::take(&mut long_path);
             if path.is_empty() {
                 path = entry.header().path_bytes().into_owned();
@@ -127,15 +144,18 @@ impl Unpacking<'_> {
                 self.member(name, &path, &mut entry, layers)?;
             }
         }
-        // A whole archive ends with two empty blocks, of which the crate has read one.
+        // A complete archive ends with two empty blocks, of which the crate has read one.
         archive.into_inner().read_exact(&mut [0; HEAD as usize])
     }
 
+    /// Reads each file of a zip archive, which is loaded whole because its directory comes last.
     fn zip(&mut self, name: &str, input: &mut dyn Read, layers: usize) -> io::Result<()> {
         let mut bytes = Vec::new();
-        if ZIP_BYTES < input.take(ZIP_BYTES + 1).read_to_end(&mut bytes)? as u64 {
+        let length = input.take(ZIP_BYTES + 1).read_to_end(&mut bytes)?;
+        if length as u64 > ZIP_BYTES {
             return Err(self.budget.fail(ArchiveFault::ZipTooLarge));
         }
+
         let archive = ZipArchive::from_slice(&bytes).map_err(io::Error::other)?;
         for header in archive.entries() {
             let header = header.map_err(io::Error::other)?;
@@ -157,6 +177,7 @@ impl Unpacking<'_> {
         Ok(())
     }
 
+    /// Reads one file of an archive under the name `archive/path`, and charges it to the budget.
     fn member(
         &mut self,
         archive: &str,
@@ -164,13 +185,16 @@ impl Unpacking<'_> {
         input: &mut dyn Read,
         layers: usize,
     ) -> io::Result<()> {
-        let left = self.budget.files.get().checked_sub(1);
-        self.budget.files.set(left.ok_or_else(|| self.budget.fail(ArchiveFault::TooManyFiles))?);
+        let files_left = self.budget.files.get().checked_sub(1);
+        self.budget
+            .files
+            .set(files_left.ok_or_else(|| self.budget.fail(ArchiveFault::TooManyFiles))?);
+
         // Windows writes paths in the system's encoding.
         let path = super::decode(path).unwrap_or_else(|| String::from_utf8_lossy(path).into());
-        let base = path.rsplit('/').next().unwrap_or_default();
-        // macOS adds files of its own.
-        if base.starts_with("._") || base == ".DS_Store" {
+        let file_name = path.rsplit('/').next().unwrap_or_default();
+        // macOS adds metadata files to the archives that it makes.
+        if file_name.starts_with("._") || file_name == ".DS_Store" {
             return Ok(());
         }
         self.any(&format!("{archive}/{}", printable(path.trim_start_matches("./"))), input, layers)

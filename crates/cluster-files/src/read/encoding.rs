@@ -19,7 +19,7 @@ pub fn decode(bytes: &[u8]) -> Option<String> {
     (!has_errors).then(|| text.into_owned())
 }
 
-/// Looking an encoding up by its label would put the tables of all others into the planner.
+/// Maps by hand: a lookup by label would link the tables of every encoding into the planner.
 fn tables(encoding: Encoding) -> &'static encoding_rs::Encoding {
     match encoding {
         Encoding::Utf8 => UTF_8,
@@ -33,10 +33,12 @@ fn decoder(encoding: Encoding) -> Decoder {
     tables(encoding).new_decoder_with_bom_removal()
 }
 
-/// An input as UTF-8 with plain spaces. It passes through untouched for as long as it is ASCII.
+/// Converts an input to UTF-8, without no-break spaces and invisible characters. The input passes
+/// through undecoded for as long as it is ASCII.
 pub(super) struct Decoded<'a> {
     input: &'a mut dyn Read,
     decoder: Option<Decoder>,
+    /// Decoded text that has not been read yet.
     text: io::Cursor<String>,
     has_ended: bool,
     /// Whether lines end with a carriage return alone, as Excel for Mac can write them.
@@ -53,13 +55,15 @@ impl Decoded<'_> {
         Decoded { input, decoder, text: io::Cursor::default(), has_ended: false, has_bare_returns }
     }
 
-    /// Decodes these bytes and the next chunk.
+    /// Decodes `bytes` and the next chunk of the input into `self.text`. Unless the input is
+    /// UTF-16, the first call decides between UTF-8 and GBK.
     fn fill(&mut self, mut bytes: Vec<u8>) -> io::Result<()> {
         self.has_ended = self.input.take(CHUNK).read_to_end(&mut bytes)? < CHUNK as usize;
         let decoder = self.decoder.get_or_insert_with(|| decoder(Encoding::utf8_or_gbk(&bytes)));
-        let room = decoder.max_utf8_buffer_length(bytes.len()).expect("a chunk is small");
-        let mut text = String::with_capacity(room);
+        let capacity = decoder.max_utf8_buffer_length(bytes.len()).expect("a chunk is small");
+        let mut text = String::with_capacity(capacity);
         let _ = decoder.decode_to_string(&bytes, &mut text, self.has_ended);
+
         if !text.is_ascii() {
             text = text.replace(NO_BREAK, " ").replace(INVISIBLE, "");
         }
@@ -73,16 +77,20 @@ impl Decoded<'_> {
 
 impl Read for Decoded<'_> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        // No decoder is needed until the first byte that is not ASCII.
         if self.decoder.is_none() {
             let length = self.input.read(buffer)?;
             if buffer[..length].is_ascii() {
                 if self.has_bare_returns {
-                    buffer.iter_mut().filter(|it| **it == b'\r').for_each(|it| *it = b'\n');
+                    for byte in buffer.iter_mut().filter(|byte| **byte == b'\r') {
+                        *byte = b'\n';
+                    }
                 }
                 return Ok(length);
             }
             self.fill(buffer[..length].to_vec())?;
         }
+
         loop {
             let length = self.text.read(buffer)?;
             if length != 0 || self.has_ended || buffer.is_empty() {

@@ -1,17 +1,17 @@
-//! JSON as people paste it: cut at both ends, with comments, missing commas and braces, `...` in
-//! place of what was left out, and other lines in between.
+//! A tolerant parser for JSON as people paste it: cut at both ends, with comments, missing commas
+//! and braces, `...` in place of omitted parts, and other lines in between.
 //!
-//! A list of a million Regions is one value, so no value is held as a whole. What is open is kept
-//! on a [`Tape`]; each element of a list is offered as soon as it ends, and leaves the tape when it
-//! is taken.
+//! A list of a million Regions is one value, so no value is held as a whole. The values being read
+//! are nodes on a flat [`Tape`]. Each list element is *offered* to a callback as soon as it ends.
+//! If the callback *consumes* it, it is removed from the tape.
 
 use super::line::{self, Line};
 use super::source::Source;
 use crate::problem::Cause;
 
-/// Values within values. What PD prints has at most eight levels.
+/// The deepest nesting. PD's output has at most eight levels.
 const DEPTH: usize = 32;
-/// Values on the tape, and bytes of their texts. A Region takes some sixty.
+/// The most values on the tape, and the most bytes of text. A Region has about sixty values.
 const NODES: usize = 1 << 18;
 const TEXT: usize = 1 << 24;
 
@@ -19,7 +19,7 @@ const TEXT: usize = 1 << 24;
 #[derive(Default)]
 pub(super) struct Tape {
     nodes: Vec<Node>,
-    /// The names and texts of all of them, in the same order.
+    /// The member names and scalar values of the nodes, in the same order.
     text: Vec<u8>,
     /// The first damage whose cause is known, and its line.
     pub(super) damage: Option<(Cause, u64)>,
@@ -29,7 +29,6 @@ pub(super) struct Tape {
 enum Shape {
     Object,
     Array,
-    /// In quotes.
     Text,
     /// A number, `true`, `false` or `null`.
     Word,
@@ -37,20 +36,20 @@ enum Shape {
 
 struct Node {
     shape: Shape,
-    /// Whether its own end was read, and nothing is known to be missing in it.
+    /// Whether the value's end was read, and nothing is known to be missing inside it.
     is_whole: bool,
-    /// Whether its own beginning was read.
+    /// False for an object whose opening brace was cut off.
     has_beginning: bool,
     /// Whether it is an element of a list with the name `regions`.
     is_listed_region: bool,
     line: u32,
-    /// Where its name begins in the text, and where its value begins and ends.
+    /// Offsets in the tape's text. The name ends where the value starts.
     name: u32,
     value: u32,
     value_end: u32,
-    /// The node after its last descendant.
+    /// The index of the node after its last descendant.
     next: u32,
-    /// How many of its elements were taken from the tape.
+    /// How many of its elements were consumed, and so removed from the tape.
     taken: u32,
 }
 
@@ -66,7 +65,7 @@ impl<'a> Value<'a> {
         &self.tape.nodes[self.at]
     }
 
-    /// Whether nothing is around it.
+    /// Whether this is a top-level value.
     pub(super) fn is_outermost(self) -> bool {
         self.at == 0
     }
@@ -76,12 +75,12 @@ impl<'a> Value<'a> {
         self.node().line.into()
     }
 
-    /// Whether its own end was read, and nothing is known to be missing in it.
+    /// Whether the value's end was read, and nothing is known to be missing inside it.
     pub(super) fn is_whole(self) -> bool {
         self.node().is_whole
     }
 
-    /// Whether its own beginning was read.
+    /// False for an object whose opening brace was cut off.
     pub(super) fn has_beginning(self) -> bool {
         self.node().has_beginning
     }
@@ -95,19 +94,21 @@ impl<'a> Value<'a> {
         self.node().shape == Shape::Array
     }
 
-    /// How many of its elements were taken.
+    /// How many of its elements were consumed, and so removed from the tape.
     pub(super) fn taken(self) -> u32 {
         self.node().taken
     }
 
-    /// The numbers and other words at any depth in it.
+    /// The numbers, booleans and nulls at any depth in this value.
     pub(super) fn words(self) -> impl Iterator<Item = &'a str> {
-        let all = (self.at..self.node().next as usize).map(move |at| Value { at, ..self });
-        let words = all.filter(|value| value.node().shape == Shape::Word);
-        words.filter_map(|word| str::from_utf8(word.text()?).ok())
+        let indexes = self.at..self.node().next as usize;
+        let subtree = indexes.map(move |index| Value { at: index, ..self });
+        let literals = subtree.filter(|value| value.node().shape == Shape::Word);
+        literals.filter_map(|literal| str::from_utf8(literal.text()?).ok())
     }
 
-    /// A copy for serde, whose texts can be printed.
+    /// Converts to serde's JSON value, with control characters replaced. A number that is not a
+    /// `u64` becomes `null`.
     pub(super) fn to_json(self) -> serde_json::Value {
         let name = |child: Value<'_>| super::printable(&String::from_utf8_lossy(child.name()));
         match self.node().shape {
@@ -121,10 +122,10 @@ impl<'a> Value<'a> {
         }
     }
 
-    /// How many objects a list has: those that were taken, and those still there.
+    /// How many objects a list has: those that were consumed, and those still on the tape.
     pub(super) fn len(self) -> u64 {
-        let left = self.children().filter(|child| child.text().is_none());
-        u64::from(self.node().taken) + left.count() as u64
+        let remaining = self.children().filter(|child| child.text().is_none());
+        u64::from(self.node().taken) + remaining.count() as u64
     }
 
     /// Its name in the object around it; empty if it has none.
@@ -132,28 +133,34 @@ impl<'a> Value<'a> {
         &self.tape.text[self.node().name as usize..self.node().value as usize]
     }
 
-    /// What is inside, except what was taken.
+    /// The members or elements that have not been consumed.
     pub(super) fn children(self) -> impl Iterator<Item = Value<'a>> {
         let end = self.node().next as usize;
-        let mut at = self.at + 1;
+        let mut index = self.at + 1;
         std::iter::from_fn(move || {
-            let child = Value { tape: self.tape, at };
-            (at < end).then(|| at = child.node().next as usize)?;
+            if index >= end {
+                return None;
+            }
+            let child = Value { tape: self.tape, at: index };
+            index = child.node().next as usize;
             Some(child)
         })
     }
 
-    /// A member of an object. `null` and a text or number that was cut are as good as absent.
+    /// The member of an object with this name. `null`, and a string or number that was cut, count
+    /// as absent.
     pub(super) fn get(self, name: &str) -> Option<Value<'a>> {
-        let is_there = |child: &Value<'_>| match child.node().shape {
+        if self.node().shape != Shape::Object {
+            return None;
+        }
+        let is_present = |child: &Value<'_>| match child.node().shape {
             Shape::Object | Shape::Array => true,
             Shape::Text | Shape::Word => child.is_whole() && child.text() != Some(b"null"),
         };
-        let mut children = self.children().filter(|_| self.node().shape == Shape::Object);
-        children.find(|child| child.name() == name.as_bytes() && is_there(child))
+        self.children().find(|child| child.name() == name.as_bytes() && is_present(child))
     }
 
-    /// A text without its quotes, or a word.
+    /// The bytes of a string, without its quotes, or of a literal. `None` for an object or array.
     pub(super) fn text(self) -> Option<&'a [u8]> {
         let Node { shape, value, value_end, .. } = self.node();
         let is_scalar = matches!(shape, Shape::Text | Shape::Word);
@@ -165,28 +172,28 @@ impl<'a> Value<'a> {
         std::str::from_utf8(self.text()?).ok()?.parse().ok()
     }
 
-    /// A text as a string that can be printed.
+    /// A string or literal, with control characters replaced.
     pub(super) fn string(self) -> Option<String> {
         self.text().map(|text| super::printable(&String::from_utf8_lossy(text)))
     }
 }
 
-/// Reads one value and what is left open by it. Each element of a list, each member with a number
-/// for a name, and the value itself are offered to `take` as soon as they end.
+/// Reads one top-level value. Each list element, each member whose name begins with a digit, and
+/// the value itself are offered to `consume` as soon as they end. It returns whether it used them.
 ///
-/// Returns whether it could be read: what is deeper or larger than anything that PD prints is left
-/// out, to the end of its line.
+/// Returns false if the value is deeper or larger than anything that PD prints. The rest of the
+/// line is skipped then.
 pub(super) fn read(
     source: &mut Source<'_>,
     tape: &mut Tape,
-    take: &mut dyn FnMut(Value<'_>) -> bool,
+    consume: &mut dyn FnMut(Value<'_>) -> bool,
 ) -> bool {
     tape.nodes.clear();
     tape.text.clear();
-    Parser { source, tape, open: Vec::new(), name: None, take }.value()
+    Parser { source, tape, open: Vec::new(), name: None, take: consume }.value()
 }
 
-/// Adds to a text, unless it is longer than any that PD prints.
+/// Appends to the tape's text, unless that is already longer than anything that PD prints.
 fn add(text: &mut Vec<u8>, part: &[u8]) {
     if text.len() <= TEXT {
         text.extend_from_slice(part);
@@ -198,18 +205,20 @@ struct Parser<'a, 'b> {
     tape: &'a mut Tape,
     /// The objects and arrays that have not ended, the innermost last.
     open: Vec<usize>,
-    /// Where the name begins of the member whose value comes next.
+    /// Where a member's name starts in the tape's text, while its value is still to come.
     name: Option<u32>,
     take: &'a mut dyn FnMut(Value<'_>) -> bool,
 }
 
 impl Parser<'_, '_> {
+    /// Parses tokens until the top-level value ends. Returns false if it exceeds a limit.
     fn value(&mut self) -> bool {
         while let Some(byte) = self.source.peek() {
             match byte {
                 b' ' | b'\t' | b'\r' | b'\n' | b',' | b':' => self.source.skip(),
                 b'"' => self.text(),
                 b'{' => self.begin(Shape::Object),
+                // A log line or a prompt may begin with a bracket, too.
                 b'[' if self.source.is_at_line_start() && !self.is_json() => self.other(),
                 b'[' => self.begin(Shape::Array),
                 b'}' => self.end(Shape::Object),
@@ -217,11 +226,13 @@ impl Parser<'_, '_> {
                 b'-' | b'0'..=b'9' | b't' | b'f' | b'n' => self.word(),
                 _ => self.other(),
             }
+
+            // Nothing is open any more, so the top-level value has ended.
             if self.open.is_empty() && self.name.is_none() {
                 return true;
             }
-            let is_too_large = NODES < self.tape.nodes.len() || TEXT < self.tape.text.len();
-            if is_too_large || DEPTH < self.open.len() {
+            let is_too_large = self.tape.nodes.len() > NODES || self.tape.text.len() > TEXT;
+            if is_too_large || self.open.len() > DEPTH {
                 self.source.skip_line();
                 return false;
             }
@@ -234,7 +245,7 @@ impl Parser<'_, '_> {
         matches!(line::kind(self.source.rest_of_line()), Line::Json(_))
     }
 
-    /// Ends what has no end of its own.
+    /// Closes all open objects and arrays as incomplete.
     fn close_all(&mut self) {
         while !self.open.is_empty() {
             self.close(false);
@@ -242,65 +253,69 @@ impl Parser<'_, '_> {
     }
 
     fn shape(&self) -> Option<Shape> {
-        self.open.last().map(|at| self.tape.nodes[*at].shape)
+        self.open.last().map(|index| self.tape.nodes[*index].shape)
     }
 
-    /// Adds a value whose text goes from `value` to the end of the tape's. What comes before, from
-    /// `self.name` on, is its name.
-    fn push(&mut self, shape: Shape, value: u32, is_whole: bool) -> usize {
-        let name = self.name.take().unwrap_or(value);
+    /// Adds a node and returns its index. Its value is the tape's text from `value_start` on, and
+    /// it takes the pending member name, if there is one.
+    fn push(&mut self, shape: Shape, value_start: u32, is_complete: bool) -> usize {
+        let name_start = self.name.take().unwrap_or(value_start);
         let value_end = self.tape.text.len() as u32;
-        let next = self.tape.nodes.len() as u32 + 1;
+        let subtree_end = self.tape.nodes.len() as u32 + 1;
         let line = self.source.line().try_into().unwrap_or(u32::MAX);
         self.tape.nodes.push(Node {
             shape,
-            is_whole,
+            is_whole: is_complete,
             has_beginning: true,
             is_listed_region: false,
             line,
-            name,
-            value,
+            name: name_start,
+            value: value_start,
             value_end,
-            next,
+            next: subtree_end,
             taken: 0,
         });
         self.tape.nodes.len() - 1
     }
 
-    /// Adds a text, a number or a word.
-    fn push_scalar(&mut self, shape: Shape, value: u32, is_whole: bool) {
-        let at = self.push(shape, value, is_whole);
+    /// Adds a string or a literal, and offers it if it is the top-level value.
+    fn push_scalar(&mut self, shape: Shape, value_start: u32, is_complete: bool) {
+        let index = self.push(shape, value_start, is_complete);
         if self.open.is_empty() {
-            self.offer(at);
+            self.offer(index);
         }
     }
 
+    /// Handles `{` or `[`.
     fn begin(&mut self, shape: Shape) {
-        // A member without a name: the object before was cut, and another one begins.
+        // A member without a name means that the object was cut, and the next element begins.
         if self.name.is_none() && self.shape() == Some(Shape::Object) {
             while self.shape() == Some(Shape::Object) {
                 self.close(false);
             }
             self.leave_out();
         }
-        let at = self.push(shape, self.tape.text.len() as u32, true);
-        let list = self.open.last().map(|at| Value { tape: self.tape, at: *at });
-        self.tape.nodes[at].is_listed_region = list.is_some_and(|list| list.name() == b"regions");
-        self.open.push(at);
+
+        let index = self.push(shape, self.tape.text.len() as u32, true);
+        let parent = self.open.last().map(|parent| Value { tape: self.tape, at: *parent });
+        self.tape.nodes[index].is_listed_region =
+            parent.is_some_and(|list| list.name() == b"regions");
+        self.open.push(index);
         self.source.skip();
     }
 
-    /// Notes that something is missing in what is open.
+    /// Notes that something is missing in the innermost open object or array.
     fn leave_out(&mut self) {
-        if let Some(at) = self.open.last() {
-            self.tape.nodes[*at].is_whole = false;
+        if let Some(index) = self.open.last() {
+            self.tape.nodes[*index].is_whole = false;
         }
     }
 
-    /// Ends the innermost value of this shape, and those inside it that have no end of their own.
+    /// Handles `}` or `]`: closes the innermost value of that type. Values that are still open
+    /// inside it are incomplete. A bracket that matches nothing is ignored.
     fn end(&mut self, shape: Shape) {
         self.source.skip();
-        if self.open.iter().any(|at| self.tape.nodes[*at].shape == shape) {
+        if self.open.iter().any(|index| self.tape.nodes[*index].shape == shape) {
             while self.shape() != Some(shape) {
                 self.close(false);
             }
@@ -308,78 +323,88 @@ impl Parser<'_, '_> {
         }
     }
 
-    /// Ends the innermost value, and offers it.
+    /// Closes the innermost open value and offers it. `has_end` says that its bracket was read.
     fn close(&mut self, has_end: bool) {
-        let Some(at) = self.open.pop() else { return };
+        let Some(index) = self.open.pop() else { return };
         self.name = None;
-        self.tape.nodes[at].next = self.tape.nodes.len() as u32;
-        self.tape.nodes[at].is_whole &= has_end;
-        self.offer(at);
+        self.tape.nodes[index].next = self.tape.nodes.len() as u32;
+        self.tape.nodes[index].is_whole &= has_end;
+        self.offer(index);
     }
 
-    fn offer(&mut self, at: usize) {
-        let value = Value { tape: self.tape, at };
-        let is_element = self.shape().is_none_or(|shape| shape == Shape::Array);
-        if !is_element && !value.name().first().is_some_and(u8::is_ascii_digit) {
+    /// Offers a finished value to the callback, and removes it from the tape if it is consumed.
+    /// Members stay with their object, except those of a map whose keys are IDs.
+    fn offer(&mut self, index: usize) {
+        let value = Value { tape: self.tape, at: index };
+        let is_member = self.shape().is_some_and(|parent| parent != Shape::Array);
+        if is_member && !value.name().first().is_some_and(u8::is_ascii_digit) {
             return;
         }
-        if (self.take)(value) {
-            self.tape.text.truncate(self.tape.nodes[at].name as usize);
-            self.tape.nodes.truncate(at);
-            if let Some(list) = self.open.last() {
-                self.tape.nodes[*list].taken += 1;
+
+        let is_consumed = (self.take)(value);
+        if is_consumed {
+            self.tape.text.truncate(self.tape.nodes[index].name as usize);
+            self.tape.nodes.truncate(index);
+            if let Some(parent) = self.open.last() {
+                self.tape.nodes[*parent].taken += 1;
             }
         }
     }
 
-    /// A text in quotes: the name of a member, or a value. One that does not end in its line was
-    /// cut there.
+    /// Parses a quoted string, which is either the name of a member or a value.
     fn text(&mut self) {
-        self.source.skip();
-        let begin = self.tape.text.len() as u32;
-        let mut has_end = false;
-        loop {
-            let text = &mut self.tape.text;
-            self.source.take_while(|byte| byte != b'"' && byte != b'\\', |part| add(text, part));
-            match self.source.peek() {
-                Some(b'"') => {
-                    self.source.skip();
-                    has_end = true;
-                    break;
-                }
-                Some(b'\\') => self.escape(),
-                Some(_) | None => break,
-            }
-        }
+        let start = self.tape.text.len() as u32;
+        let has_end = self.copy_quoted_text();
         if !has_end && !self.open.is_empty() && self.is_wrapped() {
             self.note(Cause::Wrapped);
         }
+
         let is_name = match self.shape() {
             Some(Shape::Object) => self.name.is_none(),
             Some(Shape::Array) => false,
-            // The beginning was cut: `"stores": [`.
+            // At the top level, a colon shows a member whose object was cut: `"stores": [`.
             Some(Shape::Text | Shape::Word) | None => {
                 self.source.take_while(|byte| byte == b' ', |_| {});
                 self.source.peek() == Some(b':')
             }
         };
         if !is_name {
-            return self.push_scalar(Shape::Text, begin, has_end);
+            return self.push_scalar(Shape::Text, start, has_end);
         }
+
+        // Make up for the missing opening brace.
         if self.open.is_empty() {
-            let at = self.push(Shape::Object, begin, true);
-            self.tape.nodes[at].has_beginning = false;
-            self.open.push(at);
+            let index = self.push(Shape::Object, start, true);
+            self.tape.nodes[index].has_beginning = false;
+            self.open.push(index);
         }
-        self.name = Some(begin);
+        self.name = Some(start);
     }
 
-    /// Whether the text that has no end in this line ends in the next one.
+    /// Copies a quoted string to the tape, with its escapes resolved. Returns false if the line
+    /// ends before the closing quote.
+    fn copy_quoted_text(&mut self) -> bool {
+        self.source.skip();
+        loop {
+            let text = &mut self.tape.text;
+            self.source.take_while(|byte| byte != b'"' && byte != b'\\', |part| add(text, part));
+            match self.source.peek() {
+                Some(b'"') => {
+                    self.source.skip();
+                    return true;
+                }
+                Some(b'\\') => self.escape(),
+                Some(_) | None => return false,
+            }
+        }
+    }
+
+    /// Whether an unterminated string ends in the next line, as when a terminal wraps long lines.
     fn is_wrapped(&mut self) -> bool {
-        let next = self.source.next_line();
-        let end = next.iter().position(|byte| *byte == b'"');
-        end.is_some_and(|end| {
-            matches!(next.get(end + 1), None | Some(b':' | b',' | b'}' | b']' | b'\r'))
+        let next_line = self.source.next_line();
+        let quote = next_line.iter().position(|byte| *byte == b'"');
+        quote.is_some_and(|quote| {
+            matches!(next_line.get(quote + 1), None | Some(b':' | b',' | b'}' | b']' | b'\r'))
         })
     }
 
@@ -387,6 +412,7 @@ impl Parser<'_, '_> {
         self.tape.damage.get_or_insert((cause, self.source.line()));
     }
 
+    /// Copies the character that a backslash escape stands for to the tape.
     fn escape(&mut self) {
         self.source.skip();
         let escaped = self.source.peek();
@@ -405,7 +431,7 @@ impl Parser<'_, '_> {
         self.source.skip();
     }
 
-    /// The four digits after `\u`.
+    /// Parses the four hexadecimal digits after `\u`, and copies their character to the tape.
     fn unicode(&mut self) {
         let mut code = 0;
         for _ in 0..4 {
@@ -418,36 +444,40 @@ impl Parser<'_, '_> {
         add(&mut self.tape.text, char.encode_utf8(&mut [0; 4]).as_bytes());
     }
 
-    /// A number, `true`, `false` or `null`.
+    /// Parses a number, `true`, `false` or `null`. Any other word is discarded.
     fn word(&mut self) {
-        let is_line = self.source.is_at_line_start();
-        let begin = self.tape.text.len();
+        let starts_line = self.source.is_at_line_start();
+        let start = self.tape.text.len();
         let text = &mut self.tape.text;
         self.source.take_while(
             |byte| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'+' | b'.'),
             |part| add(text, part),
         );
-        let word = &text[begin..];
+        let word = &text[start..];
         let is_number = !word.first().is_some_and(u8::is_ascii_alphabetic);
         let is_json = is_number || matches!(word, b"true" | b"false" | b"null");
-        if !is_json || self.name.is_none() && self.shape() == Some(Shape::Object) {
-            self.tape.text.truncate(begin);
-            // The rest of a number from the line before.
-            if is_line && is_number && matches!(self.source.peek(), Some(b',' | b'}')) {
-                self.note(Cause::Wrapped);
-            }
-            match is_line && !is_json {
-                true => self.source.skip_line(),
-                false => self.leave_out(),
-            }
-            return;
+        let expects_name = self.name.is_none() && self.shape() == Some(Shape::Object);
+        if is_json && !expects_name {
+            // A number at the very end of the input may have lost digits.
+            let has_end = self.source.peek().is_some();
+            return self.push_scalar(Shape::Word, start as u32, has_end);
         }
-        // What ends with the input may have gone on.
-        let has_end = self.source.peek().is_some();
-        self.push_scalar(Shape::Word, begin as u32, has_end);
+
+        self.tape.text.truncate(start);
+        // This is the rest of a number that was wrapped from the line before.
+        if starts_line && is_number && matches!(self.source.peek(), Some(b',' | b'}')) {
+            self.note(Cause::Wrapped);
+        }
+        // A line of prose between members loses no data, but a stray word may.
+        if starts_line && !is_json {
+            self.source.skip_line();
+        } else {
+            self.leave_out();
+        }
     }
 
-    /// Something that is no JSON: a comment, `...`, or a line of something else.
+    /// Skips input that is not JSON: a colour code, a comment, `...`, or a line of something else.
+    /// The open value is marked incomplete if data may have been lost.
     fn other(&mut self) {
         if self.source.skip_colour() {
             return;
@@ -459,16 +489,18 @@ impl Parser<'_, '_> {
             self.leave_out();
             return self.source.skip_line();
         }
-        let is_curly = self.source.is_next("“".as_bytes());
-        if is_curly {
+
+        let is_curly_quote = self.source.is_next("“".as_bytes());
+        if is_curly_quote {
             self.note(Cause::CurlyQuotes);
         }
-        if is_curly || !self.source.is_at_line_start() {
+        if is_curly_quote || !self.source.is_at_line_start() {
             self.leave_out();
             return self.source.skip();
         }
+
         match line::kind(self.source.rest_of_line()) {
-            // What was open has no end.
+            // Another answer begins, so the open values were cut.
             Line::Row | Line::RegionInfo(_) => self.close_all(),
             Line::Other(_) => self.source.skip_line(),
             Line::Blank | Line::Json(_) | Line::LeftOut => self.source.skip(),

@@ -1,16 +1,16 @@
-//! What a line of a paste is, by how it begins.
+//! Classifies a line of a file or paste by its beginning, to choose the parser for it.
 
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Line {
-    /// Nothing, or a fence of Markdown.
+    /// An empty line, or a Markdown code fence.
     Blank,
-    /// JSON begins after so many bytes.
+    /// JSON begins at this byte offset.
     Json(usize),
     /// A row of a table, or a line around one, as MySQL's client draws it.
     Row,
-    /// A Region in a message of `tikv-ctl`, such as that of `bad-ssts`, after so many bytes.
+    /// A Region in a message of `tikv-ctl`, such as that of `bad-ssts`, begins at this byte offset.
     RegionInfo(usize),
     /// `...`, in place of lines that were left out.
     LeftOut,
@@ -18,7 +18,8 @@ pub(super) enum Line {
     Other(Kind),
 }
 
-/// What is recognised, but says nothing of stores and Regions that could be used.
+/// The kind of content that is recognised, but has no usable description of stores or Regions.
+/// Masked files store the names of the variants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Kind {
@@ -32,7 +33,7 @@ pub enum Kind {
     /// YAML, such as a topology file of `tiup` or what TiDB Operator shows.
     Yaml,
     Toml,
-    /// What `tikv-ctl` prints, but for the Regions of a store.
+    /// Output of `tikv-ctl`, other than the Regions of a store.
     TikvCtl,
     /// A log of TiKV in the format of 2.x.
     TikvLog,
@@ -42,7 +43,7 @@ pub enum Kind {
     Log,
     /// A file that is compressed with anything but gzip or zip.
     Compressed,
-    /// Other bytes that are no text.
+    /// Any other binary data.
     Binary,
     /// `Empty set` or `[]`, without the command that printed it.
     EmptyAnswer,
@@ -64,37 +65,41 @@ impl Kind {
 /// How Rust prints TiKV's `RegionInfo`; kvproto's text follows.
 const REGION_INFO: &[u8] = b"RegionInfo { region: ";
 
-/// What follows a value on its line: another one, what ends the list around both, or a prompt.
-pub(super) fn rest(next: u8) -> Line {
-    match next {
+/// Classifies the rest of a line after a JSON value, by its next byte. It is either more JSON,
+/// such as the end of the surrounding list, or a prompt, which is skipped like a blank line.
+pub(super) fn rest(next_byte: u8) -> Line {
+    match next_byte {
         b' ' | b'\t' | b'\r' | b'\n' | b',' | b'{' | b'}' | b']' | b'"' => Line::Json(0),
         _ => Line::Blank,
     }
 }
 
-/// What a line is, by its first kilobyte.
+/// Classifies a line. `line` may be only its first kilobyte.
 pub(super) fn kind(line: &[u8]) -> Line {
-    // Quoted lines, and code in a line of Markdown.
+    // Skip indentation, and Markdown's marks for quotes and inline code.
     let is_margin = |byte: &u8| byte.is_ascii_whitespace() || matches!(byte, b'>' | b'`');
-    let begin = line.iter().position(|byte| !is_margin(byte)).unwrap_or(line.len());
-    let text = String::from_utf8_lossy(&line[begin..]);
+    let start = line.iter().position(|byte| !is_margin(byte)).unwrap_or(line.len());
+    let text = String::from_utf8_lossy(&line[start..]);
     let text = text.trim_end();
     if let Some(log) = log(text) {
         return Line::Other(log);
     }
-    let json = Line::Json(begin);
+
+    let json = Line::Json(start);
     match text.as_bytes() {
         [] => Line::Blank,
-        _ if ["[404] ", "[500] ", "[503] "].iter().any(|it| text.starts_with(it)) => {
+        // PD's HTTP errors begin like a list of numbers.
+        _ if ["[404] ", "[500] ", "[503] "].iter().any(|status| text.starts_with(status)) => {
             Line::Other(Kind::Text)
         }
         _ if is_stamped(text) => Line::Other(Kind::Stamped),
+        // Rows and borders of a table, and the row headers that `\G` prints.
         [b'|', ..] => Line::Row,
         [b'-', b'-', ..] if text.contains(['+', '|']) => Line::Row,
         [b'+', b'-', ..] => Line::Row,
         [b'*', b'*', b'*', ..] if text.contains(". row *") => Line::Row,
         [b'{' | b'}' | b']' | b',', ..] => json,
-        // A list, and not a prompt such as `[root@pd ~]#` or a section of TOML.
+        // A bracket begins a list, a section of TOML, or a prompt such as `[root@pd ~]#`.
         [b'[', rest @ ..] => match rest.trim_ascii_start() {
             [] | [b'{' | b'"' | b'[' | b']' | b'0'..=b'9', ..] => json,
             [..] if text.ends_with(']') => Line::Other(Kind::Toml),
@@ -107,50 +112,57 @@ pub(super) fn kind(line: &[u8]) -> Line {
     }
 }
 
-/// Whether a line of indented JSON follows a time.
+/// Whether this is a line of indented JSON with a timestamp before it.
 fn is_stamped(text: &str) -> bool {
-    let is_of_time = |c: char| c.is_ascii_digit() || "-/:.+TZ[] ".contains(c);
-    let rest = text.trim_start_matches(is_of_time);
+    let is_time_char = |c: char| c.is_ascii_digit() || "-/:.+TZ[] ".contains(c);
+    let rest = text.trim_start_matches(is_time_char);
     let time = &text[..text.len() - rest.len()];
     let is_json = rest == "{" || rest.starts_with('"') && rest.contains("\": ");
-    is_json && 2 <= time.matches(':').count()
+    is_json && time.matches(':').count() >= 2
 }
 
-/// What begins after other words: a Region in a message, or an object after a prompt.
+/// Finds a value in the middle of a line: a Region in a message, or a JSON object after a prompt.
 fn within(line: &[u8]) -> Option<Line> {
     let find = |text: &[u8]| line.windows(text.len()).position(|part| part == text);
-    let region = find(REGION_INFO).map(|at| Line::RegionInfo(at + REGION_INFO.len()));
+    let region = find(REGION_INFO).map(|offset| Line::RegionInfo(offset + REGION_INFO.len()));
     region.or_else(|| find(b"{\"").map(Line::Json))
 }
 
-/// Logs have a level in brackets, or begin with a date. Whose they are is told by the source files.
+/// The program whose log this line is from, or `None` if it is not a log line. A log line has a
+/// level in brackets, begins with a date, or is a JSON object that names its caller.
 fn log(text: &str) -> Option<Kind> {
     // Kubernetes wraps each line in JSON, and `log.format = "json"` makes each an object.
-    let is_object = ["{\"log\"", "{\"level\"", "{\"time\""].iter().any(|it| text.starts_with(it));
-    if text.starts_with(['{', '"']) && !is_object {
+    let is_log_object =
+        ["{\"log\"", "{\"level\"", "{\"time\""].iter().any(|prefix| text.starts_with(prefix));
+    if text.starts_with(['{', '"']) && !is_log_object {
         return None;
     }
-    let has_caller = is_object && text.contains("\"caller");
-    let has_level = ["[DEBUG]", "[INFO]", "[WARN]", "[ERROR]", "[FATAL]"];
-    let is_date = |text: &str| {
-        let shape =
-            text.bytes().take(8).map(|byte| if byte.is_ascii_digit() { b'0' } else { byte });
-        shape.eq(*b"0000/00/")
-    };
-    if !has_caller && !has_level.iter().any(|level| text.contains(level)) && !is_date(text) {
+    let has_caller = is_log_object && text.contains("\"caller");
+    let levels = ["[DEBUG]", "[INFO]", "[WARN]", "[ERROR]", "[FATAL]"];
+    if !has_caller && !levels.iter().any(|level| text.contains(level)) && !starts_with_date(text) {
         return None;
     }
-    // TiKV's lines without a source file; those of TiFlash's client begin with its name.
+
+    // `<unknown>` below stands for TiKV, but TiFlash's client has no source file either. Its
+    // messages begin with its name.
     if text.contains("[\"pingcap.") {
         return Some(Kind::Log);
     }
-    let source = [(".rs:", Kind::TikvLog), (".go:", Kind::PdLog), ("<unknown>", Kind::TikvLog)];
-    // An error further on may name the source files of another program.
-    let found = source.into_iter().filter_map(|(mark, kind)| Some((text.find(mark)?, kind))).min();
-    Some(found.map_or(Kind::Log, |(_, kind)| kind))
+    // The first source file tells the program. An error further on may name those of another.
+    let markers = [(".rs:", Kind::TikvLog), (".go:", Kind::PdLog), ("<unknown>", Kind::TikvLog)];
+    let positions =
+        markers.into_iter().filter_map(|(marker, kind)| Some((text.find(marker)?, kind)));
+    Some(positions.min().map_or(Kind::Log, |(_, kind)| kind))
 }
 
-/// A line without the codes that colour a prompt, or a status of TiUP.
+/// Whether a line begins with a year and a month, such as `2025/05/`.
+fn starts_with_date(text: &str) -> bool {
+    let pattern = text.bytes().take(8).map(|byte| if byte.is_ascii_digit() { b'0' } else { byte });
+    pattern.eq(*b"0000/00/")
+}
+
+/// Removes the ANSI escape codes that colour a prompt or a status of TiUP. Each runs from the
+/// escape character to the next letter.
 pub(super) fn without_colours(line: &str) -> String {
     let mut parts = line.split('\x1B');
     let first = parts.next().unwrap_or_default().to_owned();
@@ -158,37 +170,41 @@ pub(super) fn without_colours(line: &str) -> String {
     parts.fold(first, |text, part| text + part.split_once(is_end).map_or("", |(_, rest)| rest))
 }
 
-/// Whether a line is a tool's error. PD's 404 and 412 are answers: the release lacks the feature,
-/// or it is switched off.
+/// Whether a line is an error message of a tool. PD's 404 and 412 count as answers instead: the
+/// release lacks the feature, or it is switched off.
 pub(super) fn is_error(line: &str) -> bool {
     let line = line.trim_start();
-    let begins = ["Failed", "Error", "ERROR ", "curl: (", "[5"];
-    (begins.iter().any(|begin| line.starts_with(begin)) || line.contains("command not found"))
+    let prefixes = ["Failed", "Error", "ERROR ", "curl: (", "[5"];
+    (prefixes.iter().any(|prefix| line.starts_with(prefix)) || line.contains("command not found"))
         && !line.contains("[404]")
         && !line.contains("[412]")
 }
 
-/// Tells configuration from prose.
+/// Classifies a line without data: a message of tikv-ctl, YAML, TOML or prose.
 fn words(text: &str) -> Kind {
-    let of_tikv_ctl = ["removing stores [", "Debugger::", "corruption info:", "region state: "];
-    if of_tikv_ctl.iter().any(|begin| text.starts_with(begin)) {
+    let tikv_ctl_prefixes =
+        ["removing stores [", "Debugger::", "corruption info:", "region state: "];
+    if tikv_ctl_prefixes.iter().any(|prefix| text.starts_with(prefix)) {
         return Kind::TikvCtl;
     }
-    let is_name = |name: &str| {
-        let name = name.trim_matches('"');
-        let is_part = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '-' | '.');
-        !name.is_empty() && name.chars().all(is_part)
+
+    let is_key = |key: &str| {
+        let key = key.trim_matches('"');
+        let is_key_char = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '-' | '.');
+        !key.is_empty() && key.chars().all(is_key_char)
     };
     let item = text.strip_prefix("- ").unwrap_or(text);
-    let [yaml, toml] = [": ", " = "].map(|mark| item.split_once(mark).map(|(name, _)| name));
-    match (yaml.or(item.strip_suffix(':')), toml) {
-        (Some(name), _) if is_name(name) => Kind::Yaml,
-        (_, Some(name)) if is_name(name) => Kind::Toml,
-        (Some(_) | None, _) => Kind::Text,
+    let key_before = |separator: &str| item.split_once(separator).map(|(key, _)| key);
+    if key_before(": ").or(item.strip_suffix(':')).is_some_and(is_key) {
+        Kind::Yaml
+    } else if key_before(" = ").is_some_and(is_key) {
+        Kind::Toml
+    } else {
+        Kind::Text
     }
 }
 
-/// What a whole file is, where its first bytes tell that it is no text.
+/// The kind of a file whose first bytes show that it is not text. `None` for text.
 pub(super) fn no_text(head: &[u8]) -> Option<Kind> {
     // zstd, xz, bzip2, 7z, rar.
     const COMPRESSED: [&[u8]; 5] =
@@ -196,8 +212,8 @@ pub(super) fn no_text(head: &[u8]) -> Option<Kind> {
     if COMPRESSED.iter().any(|magic| head.starts_with(magic)) {
         return Some(Kind::Compressed);
     }
-    let head = head.split(|byte| *byte == b'\n').next().unwrap_or_default();
-    head.contains(&0).then_some(Kind::Binary)
+    let first_line = head.split(|byte| *byte == b'\n').next().unwrap_or_default();
+    first_line.contains(&0).then_some(Kind::Binary)
 }
 
 #[cfg(test)]

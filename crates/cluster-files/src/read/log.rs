@@ -1,4 +1,8 @@
-//! Logs in the unified log format or as JSON, and the errors of tools, one line at a time.
+//! Scans logs, in the unified log format or as JSON, and the errors of tools for known messages.
+//!
+//! A message is *active* until a later line shows that its cause has ended. Its *subject* is the
+//! store, Region or table that it is about, and its *kind* is the same message with the ID 0.
+//! Handlers that return `Option<()>` stop with `None` at a line that lacks an expected part.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,24 +20,29 @@ const SUBJECTS: usize = 1_000;
 /// How many details are kept for one message.
 const DETAILS: usize = 10;
 
-/// A TiFlash learner that lacks so many entries is catching up. Under writes, each lacks a few.
+/// A TiFlash learner that lacks this many entries is catching up. Under writes, each lacks a few.
 const FAR_BEHIND: u64 = 1_000;
 
-/// The messages that still hold at the current line of one file.
+/// Failed connections to one store within this time count as one failure.
+const SAME_FAILURE_MS: u64 = 1_000;
+
+/// The messages that are active at the current line of one file.
 #[derive(Default)]
 pub(super) struct Log {
     /// Whether a line in one of the two formats was read.
     pub(super) is_read: bool,
     /// Whether a message was left out, because its kind had [`SUBJECTS`] subjects already.
     pub(super) has_overflowed: bool,
-    /// By the message with the subject 0, so that a flood of one kind cannot push out another.
+    /// Grouped by kind, so that a flood of one kind cannot push out another.
     seen: BTreeMap<Message, BTreeMap<Message, Lines>>,
     /// "resolve store not found", and the failed requests of PD's client. They accompany the line
-    /// about the lookup where that is logged, and so count only without it.
+    /// about a failed address lookup, so they count only if that line is not logged.
     hints: BTreeMap<StoreId, Lines>,
+    /// The time of the last line that had one.
     end_ms: Option<u64>,
 }
 
+/// A summary of the lines with one message.
 #[derive(Default)]
 struct Lines {
     count: u64,
@@ -42,14 +51,17 @@ struct Lines {
 }
 
 impl Lines {
-    fn add(&mut self, at: Option<u64>) {
-        (self.count, self.last_ms) = (self.count + 1, at.or(self.last_ms));
+    fn add(&mut self, time_ms: Option<u64>) {
+        self.count += 1;
+        self.last_ms = time_ms.or(self.last_ms);
     }
 }
 
+/// The messages about a failed lookup of a store's address.
 const LOOKUPS: [fn(StoreId) -> Message; 3] =
     [Message::StoreNotFound, Message::StoreTombstone, Message::ResolveFailed];
 
+/// The kinds of messages that a successful start of TiKV clears.
 const FAILED_STARTS: [Message; 11] = [
     Message::AddressHeld(StoreId(0)),
     Message::RefusedForLabels,
@@ -65,200 +77,235 @@ const FAILED_STARTS: [Message; 11] = [
 ];
 
 impl Log {
-    /// Takes in a line of TiKV, PD or TiDB. Returns whether it has one of the two formats.
+    /// Handles a log line of TiKV, PD or TiDB. Returns whether it is in a known log format.
     pub(super) fn line(&mut self, kind: Kind, line: &str) -> bool {
         let Some(message) = message(line) else { return false };
-        let at = time(line);
-        (self.is_read, self.end_ms) = (true, at.or(self.end_ms));
+        let time_ms = time(line);
+        self.is_read = true;
+        self.end_ms = time_ms.or(self.end_ms);
         if kind == Kind::TikvLog {
-            self.of_tikv(message, line, at);
+            self.of_tikv(message, line, time_ms);
         } else {
-            self.of_pd_or_tidb(message, line, at);
+            self.of_pd_or_tidb(message, line, time_ms);
         }
         true
     }
 
-    /// Takes in a line of TiFlash's own log, or of no log. Returns whether it is of use.
+    /// Handles a line of TiFlash's own log, or a line outside any log, which may be a tool's error.
+    /// Returns whether the line was recognised.
     pub(super) fn other(&mut self, kind: Kind, line: &str) -> bool {
         if kind != Kind::Log {
-            let Some(known) = Known::in_line(line) else { return false };
-            self.add_plain(known.message(), None);
+            let Some(error) = Known::in_line(line) else { return false };
+            self.add_plain(error.message(), None);
             return true;
         }
+
         let Some(message) = message(line) else { return false };
-        let at = time(line);
-        self.end_ms = at.or(self.end_ms);
-        self.of_tiflash(message, at).is_some()
+        let time_ms = time(line);
+        self.end_ms = time_ms.or(self.end_ms);
+        self.of_tiflash(message, time_ms).is_some()
     }
 
-    /// TiFlash: `Region::waitIndex`.
-    fn of_tiflash(&mut self, message: &str, at: Option<u64>) -> Option<()> {
-        let (region, wait) = message.split_once("wait learner index")?;
-        let is_behind = if region.ends_with("need to ") {
-            let applied = region.rsplit_once("index")?.1.trim_start_matches([' ', '=']);
-            let wanted = number(wait.trim_start_matches([':', ' ']))?;
-            wanted.saturating_sub(number(applied)?) >= FAR_BEHIND
+    /// Records that a TiFlash learner is behind if a read waits for many entries, or times out.
+    /// Returns `None` for any other message. TiFlash: `Region::waitIndex`.
+    fn of_tiflash(&mut self, message: &str, time_ms: Option<u64>) -> Option<()> {
+        let (before, after) = message.split_once("wait learner index")?;
+        let is_behind = if before.ends_with("need to ") {
+            let (_, applied) = before.rsplit_once("index")?;
+            let applied = number(applied.trim_start_matches([' ', '=']))?;
+            let awaited = number(after.trim_start_matches([':', ' ']))?;
+            awaited.saturating_sub(applied) >= FAR_BEHIND
         } else {
-            wait.contains(" timeout")
+            after.contains(" timeout")
         };
         if is_behind {
-            self.add_plain(Message::TiflashBehind, at);
+            self.add_plain(Message::TiflashBehind, time_ms);
         }
         Some(())
     }
 
-    fn of_tikv(&mut self, message: &str, line: &str, at: Option<u64>) -> Option<()> {
-        let is = |begin: &str| message.starts_with(begin);
+    /// Records or clears the message that a line of TiKV stands for. `message` is the part of
+    /// `line` from the message text on.
+    fn of_tikv(&mut self, message: &str, line: &str, time_ms: Option<u64>) -> Option<()> {
+        let starts_with = |prefix: &str| message.starts_with(prefix);
         let store = || field(line, "store_id").map(StoreId);
-        let named = || number(line.split_once("invalid store ID ")?.1).map(StoreId);
+        let store_in_error = || {
+            let (_, rest) = line.split_once("invalid store ID ")?;
+            number(rest).map(StoreId)
+        };
         let region = || field(line, "region_id").map(RegionId);
-        if is("resolve store address failed") {
-            let kind = match () {
-                () if line.contains("StoreTombstone(") || line.contains("has been removed") => {
-                    Message::StoreTombstone
-                }
-                () if line.contains("invalid store ID") => Message::StoreNotFound,
-                () => Message::ResolveFailed,
+
+        if starts_with("resolve store address failed") {
+            let kind = if line.contains("StoreTombstone(") || line.contains("has been removed") {
+                Message::StoreTombstone
+            } else if line.contains("invalid store ID") {
+                Message::StoreNotFound
+            } else {
+                Message::ResolveFailed
             };
             // A line that was cut before its last field still names the store in the error.
-            self.add(kind, store().or_else(named)?, StoreId(0), at);
-        } else if is("store is not found in PD, retrying resolve") {
-            self.add(Message::StoreNotFound, store()?, StoreId(0), at);
-        } else if is("request failed") && line.contains("duplicated store address") {
-            self.add_duplicate(line, at);
-        } else if is("store heartbeat failed") && line.contains(" not found") {
-            let (_, store) = line.split_once(" not found")?.0.rsplit_once("store ")?;
-            self.add(Message::HeartbeatRefused, StoreId(store.parse().ok()?), StoreId(0), at);
-        } else if is("resolve store not found") || is("request failed") {
-            let store = if is("request failed") { named() } else { store() }?;
-            if self.hints.len() < SUBJECTS || self.hints.contains_key(&store) {
-                self.hints.entry(store).or_default().add(at);
-            } else {
-                self.has_overflowed = true;
-            }
-        } else if is("resolve store address ok") {
+            self.add(kind, store().or_else(store_in_error)?, StoreId(0), time_ms);
+        } else if starts_with("store is not found in PD, retrying resolve") {
+            self.add(Message::StoreNotFound, store()?, StoreId(0), time_ms);
+        } else if starts_with("request failed") && line.contains("duplicated store address") {
+            self.add_duplicate(line, time_ms);
+        } else if starts_with("store heartbeat failed") && line.contains(" not found") {
+            let (before, _) = line.split_once(" not found")?;
+            let (_, store) = before.rsplit_once("store ")?;
+            self.add(Message::HeartbeatRefused, StoreId(store.parse().ok()?), StoreId(0), time_ms);
+        } else if starts_with("resolve store not found") || starts_with("request failed") {
+            let store = if starts_with("request failed") { store_in_error() } else { store() }?;
+            self.add_lookup_hint(store, time_ms);
+        } else if starts_with("resolve store address ok") {
             let store = store()?;
             self.hints.remove(&store);
-            LOOKUPS.into_iter().for_each(|kind| self.end(kind(StoreId(0)), kind(store)));
-        } else if is("wait connect timeout") || is("connection abort") {
-            self.add_failed_connection(store()?, at);
-        } else if is("connection established") {
-            self.end(Message::ConnectFailed(StoreId(0)), Message::ConnectFailed(store()?));
-        } else if is("tombstone peer receives a stale message") {
-            self.add(Message::DestroyedPeer, region()?, RegionId(0), at);
-        } else if is("canceled generating snap") {
-            self.add(Message::SnapshotCanceled, region()?, RegionId(0), at);
-        } else if is("disk usage ") {
-            match message.split_once("->")?.1 {
-                to if to.starts_with("Normal") => drop(self.seen.remove(&Message::DiskFull)),
-                to if to.starts_with("Al") => self.add_plain(Message::DiskFull, at),
-                _ => {}
+            for kind in LOOKUPS {
+                self.end(kind(StoreId(0)), kind(store));
             }
-        } else if is("validate PD endpoints failed") {
-            self.add_plain(Message::PdUnreachable, at);
-        } else if is("failed to connect to PD member") {
-            let url = line.rsplit_once("endpoints")?.1.trim_start_matches(['=', ':', '"', '\\']);
+        } else if starts_with("wait connect timeout") || starts_with("connection abort") {
+            self.add_failed_connection(store()?, time_ms);
+        } else if starts_with("connection established") {
+            self.end(Message::ConnectFailed(StoreId(0)), Message::ConnectFailed(store()?));
+        } else if starts_with("tombstone peer receives a stale message") {
+            self.add(Message::DestroyedPeer, region()?, RegionId(0), time_ms);
+        } else if starts_with("canceled generating snap") {
+            self.add(Message::SnapshotCanceled, region()?, RegionId(0), time_ms);
+        } else if starts_with("disk usage ") {
+            let (_, new_usage) = message.split_once("->")?;
+            if new_usage.starts_with("Normal") {
+                self.seen.remove(&Message::DiskFull);
+            } else if new_usage.starts_with("Al") {
+                // `AlmostFull` or `AlreadyFull`.
+                self.add_plain(Message::DiskFull, time_ms);
+            }
+        } else if starts_with("validate PD endpoints failed") {
+            self.add_plain(Message::PdUnreachable, time_ms);
+        } else if starts_with("failed to connect to PD member") {
+            let (_, url) = line.rsplit_once("endpoints")?;
+            let url = url.trim_start_matches(['=', ':', '"', '\\']);
             let address = url.split(['"', '\\', ' ']).next()?.trim_end().trim_end_matches(']');
-            self.add_detail(Message::PdConnectFailed, Some(members::address(address)), at);
-        } else if is("connected to PD leader") {
+            self.add_detail(Message::PdConnectFailed, Some(members::address(address)), time_ms);
+        } else if starts_with("connected to PD leader") {
             self.seen.remove(&Message::PdConnectFailed);
-        } else if is("Welcome to TiKV") {
+        } else if starts_with("Welcome to TiKV") {
             self.end_process();
-            self.add_plain(Message::Starting, at);
-        } else if is("listening on addr") {
+            self.add_plain(Message::Starting, time_ms);
+        } else if starts_with("listening on addr") {
             // Older releases do not say that they are ready.
             self.seen.remove(&Message::Starting);
-        } else if is("TiKV is ready to serve") {
+        } else if starts_with("TiKV is ready to serve") {
             self.end_process();
             self.seen.retain(|kind, _| !FAILED_STARTS.contains(kind));
         } else if is_fatal(line) {
             self.seen.remove(&Message::Starting);
-            self.add_fatal(line, at);
+            self.add_fatal(line, time_ms);
         } else if line.contains("[<unknown>]") {
             // Older releases of TiFlash name no source file.
-            self.of_tiflash(message, at);
+            self.of_tiflash(message, time_ms);
         }
         Some(())
     }
 
-    fn add_fatal(&mut self, line: &str, at: Option<u64>) {
-        if line.contains("duplicated store address") {
-            return self.add_duplicate(line, at);
-        }
-        let message = fatal(line);
-        let mut words = line.split(|c: char| !c.is_ascii_alphanumeric() && c != '.');
-        let detail = if message == Message::DamagedFile {
-            words.map(|word| word.trim_end_matches('.')).find(|word| word.ends_with(".sst"))
-        } else if message == Message::ClusterIdMismatch {
-            words.find(|word| *word == "local");
-            words.next().filter(|id| id.parse::<u64>().is_ok())
-        } else {
-            None
-        };
-        self.add_detail(message, detail, at);
-    }
-
-    fn of_pd_or_tidb(&mut self, message: &str, line: &str, at: Option<u64>) -> Option<()> {
-        let is = |begin: &str| message.starts_with(begin);
-        let table = || field(line, "tableID").map(TableId);
-        if is("operator timeout") {
-            self.add(
-                Message::OperatorTimeout,
-                RegionId(field(line, "region-id")?),
-                RegionId(0),
-                at,
-            );
-        } else if is("skip removing tombstone") {
-            let store = StoreId(number(message.split_once("id:")?.1)?);
-            self.add(Message::TombstoneKept, store, StoreId(0), at);
-        } else if is("tikv reports `DiskFull`") {
-            let store = StoreId(number(line.split_once("store_id:")?.1)?);
-            self.add(Message::WriteRefused, store, StoreId(0), at);
-        } else if is("Tiflash replica is not available") {
-            self.add(Message::TiflashNotReady, table()?, TableId(0), at);
-        } else if is("Tiflash replica is available") {
-            self.end(Message::TiflashNotReady(TableId(0)), Message::TiflashNotReady(table()?));
-        } else if is_fatal(line) || is("Welcome to ") {
-            // Other lines repeat the errors of clients, which the files of PD explain better.
-            self.add_plain(Known::in_line(line)?.message(), at);
-        }
-        Some(())
-    }
-
-    fn add<T>(&mut self, kind: impl Fn(T) -> Message, subject: T, zero: T, at: Option<u64>) {
-        let (seen, message) = (self.seen.entry(kind(zero)).or_default(), kind(subject));
-        if seen.len() < SUBJECTS || seen.contains_key(&message) {
-            seen.entry(message).or_default().add(at);
+    fn add_lookup_hint(&mut self, store: StoreId, time_ms: Option<u64>) {
+        if self.hints.len() < SUBJECTS || self.hints.contains_key(&store) {
+            self.hints.entry(store).or_default().add(time_ms);
         } else {
             self.has_overflowed = true;
         }
     }
 
-    /// PD's refusal names the store that has the address, unless the line was cut before that.
-    fn add_duplicate(&mut self, line: &str, at: Option<u64>) {
+    /// Records the cause of a FATAL line of TiKV. The detail is the name of a damaged SST file, or
+    /// the store's own cluster ID after a mismatch.
+    fn add_fatal(&mut self, line: &str, time_ms: Option<u64>) {
+        if line.contains("duplicated store address") {
+            return self.add_duplicate(line, time_ms);
+        }
+        let message = fatal(line);
+        let words = line.split(|c: char| !c.is_ascii_alphanumeric() && c != '.');
+        let detail = if message == Message::DamagedFile {
+            words.map(|word| word.trim_end_matches('.')).find(|word| word.ends_with(".sst"))
+        } else if message == Message::ClusterIdMismatch {
+            let next_word = words.skip_while(|word| *word != "local").nth(1);
+            next_word.filter(|id| id.parse::<u64>().is_ok())
+        } else {
+            None
+        };
+        self.add_detail(message, detail, time_ms);
+    }
+
+    /// Records or clears the message that a line of PD or TiDB stands for. `message` is the part
+    /// of `line` from the message text on.
+    fn of_pd_or_tidb(&mut self, message: &str, line: &str, time_ms: Option<u64>) -> Option<()> {
+        let starts_with = |prefix: &str| message.starts_with(prefix);
+        let table = || field(line, "tableID").map(TableId);
+        if starts_with("operator timeout") {
+            let region = RegionId(field(line, "region-id")?);
+            self.add(Message::OperatorTimeout, region, RegionId(0), time_ms);
+        } else if starts_with("skip removing tombstone") {
+            let (_, rest) = message.split_once("id:")?;
+            let store = StoreId(number(rest)?);
+            self.add(Message::TombstoneKept, store, StoreId(0), time_ms);
+        } else if starts_with("tikv reports `DiskFull`") {
+            let (_, rest) = line.split_once("store_id:")?;
+            let store = StoreId(number(rest)?);
+            self.add(Message::WriteRefused, store, StoreId(0), time_ms);
+        } else if starts_with("Tiflash replica is not available") {
+            self.add(Message::TiflashNotReady, table()?, TableId(0), time_ms);
+        } else if starts_with("Tiflash replica is available") {
+            self.end(Message::TiflashNotReady(TableId(0)), Message::TiflashNotReady(table()?));
+        } else if is_fatal(line) || starts_with("Welcome to ") {
+            // Other lines repeat the errors of clients, which the files of PD explain better.
+            self.add_plain(Known::in_line(line)?.message(), time_ms);
+        }
+        Some(())
+    }
+
+    /// Counts a line with the message `variant(subject)`, unless its kind has too many subjects.
+    /// `zero` is the ID 0 of the subject's type.
+    fn add<T>(
+        &mut self,
+        variant: impl Fn(T) -> Message,
+        subject: T,
+        zero: T,
+        time_ms: Option<u64>,
+    ) {
+        let same_kind = self.seen.entry(variant(zero)).or_default();
+        let message = variant(subject);
+        if same_kind.len() < SUBJECTS || same_kind.contains_key(&message) {
+            same_kind.entry(message).or_default().add(time_ms);
+        } else {
+            self.has_overflowed = true;
+        }
+    }
+
+    /// Records that PD refused a store's address as a duplicate. The refusal names the store that
+    /// holds the address, unless the line was cut before that.
+    fn add_duplicate(&mut self, line: &str, time_ms: Option<u64>) {
         match line.split_once("already registered by id:").and_then(|(_, rest)| number(rest)) {
-            Some(holder) => self.add(Message::AddressHeld, StoreId(holder), StoreId(0), at),
-            None => self.add_plain(Message::DuplicateAddress, at),
+            Some(holder) => self.add(Message::AddressHeld, StoreId(holder), StoreId(0), time_ms),
+            None => self.add_plain(Message::DuplicateAddress, time_ms),
         }
     }
 
-    /// One break is logged for each connection, and by some releases twice. Retries are 5 s apart,
-    /// so lines within a second count once.
-    fn add_failed_connection(&mut self, store: StoreId, at: Option<u64>) {
+    /// Counts a failed connection to a store. One failure is logged for each connection, and by
+    /// some releases twice. Retries are 5 s apart, so lines within a second count once.
+    fn add_failed_connection(&mut self, store: StoreId, time_ms: Option<u64>) {
         let failures = self.seen.get(&Message::ConnectFailed(StoreId(0)));
-        let last = failures.and_then(|all| all.get(&Message::ConnectFailed(store))?.last_ms);
-        if last.zip(at).is_none_or(|(last, at)| at.abs_diff(last) >= 1_000) {
-            self.add(Message::ConnectFailed, store, StoreId(0), at);
+        let last_ms = failures.and_then(|lines| lines.get(&Message::ConnectFailed(store))?.last_ms);
+        let is_repeat =
+            last_ms.zip(time_ms).is_some_and(|(last, now)| now.abs_diff(last) < SAME_FAILURE_MS);
+        if !is_repeat {
+            self.add(Message::ConnectFailed, store, StoreId(0), time_ms);
         }
     }
 
-    pub(super) fn add_plain(&mut self, message: Message, at: Option<u64>) {
-        self.add(|()| message, (), (), at);
+    pub(super) fn add_plain(&mut self, message: Message, time_ms: Option<u64>) {
+        self.add(|()| message, (), (), time_ms);
     }
 
-    fn add_detail(&mut self, message: Message, detail: Option<&str>, at: Option<u64>) {
+    fn add_detail(&mut self, message: Message, detail: Option<&str>, time_ms: Option<u64>) {
         let lines = self.seen.entry(message).or_default().entry(message).or_default();
-        lines.add(at);
+        lines.add(time_ms);
         if lines.details.len() < DETAILS {
             lines.details.extend(detail.map(printable));
         }
@@ -270,8 +317,8 @@ impl Log {
         }
     }
 
-    /// A new process has no connections and no cached addresses. It registers with PD, and takes
-    /// its disk for free without a line about that.
+    /// Clears the messages that a restart ends. A new process has no connections and no cached
+    /// addresses. It registers with PD, and assumes a free disk without logging that.
     fn end_process(&mut self) {
         self.hints.clear();
         self.seen.remove(&Message::DiskFull);
@@ -282,16 +329,18 @@ impl Log {
         }
     }
 
-    /// The messages that hold at the end of the file.
+    /// The messages that are active at the end of the file. A store with only lookup hints counts
+    /// as not found.
     pub(super) fn finish(self, file: &str) -> impl Iterator<Item = Sighting> {
-        let mut seen: BTreeMap<Message, Lines> = self.seen.into_values().flatten().collect();
-        let explained: BTreeSet<Message> = seen.keys().copied().collect();
+        let mut active: BTreeMap<Message, Lines> = self.seen.into_values().flatten().collect();
+        let logged: BTreeSet<Message> = active.keys().copied().collect();
         for (store, lines) in self.hints {
-            if !LOOKUPS.iter().any(|kind| explained.contains(&kind(store))) {
-                seen.insert(Message::StoreNotFound(store), lines);
+            if !LOOKUPS.iter().any(|kind| logged.contains(&kind(store))) {
+                active.insert(Message::StoreNotFound(store), lines);
             }
         }
-        seen.into_iter().map(move |(message, Lines { count, last_ms, details })| Sighting {
+
+        active.into_iter().map(move |(message, Lines { count, last_ms, details })| Sighting {
             message,
             file: file.to_owned(),
             count,
@@ -302,26 +351,35 @@ impl Log {
     }
 }
 
-/// A line from its message on. Kubernetes puts a backslash before each quote.
+/// The part of a log line from its message on. Kubernetes puts a backslash before each quote.
 fn message(line: &str) -> Option<&str> {
     let is_json = line.trim_start().starts_with('{');
-    let json = || line.split_once("\"message\":").or_else(|| line.split_once("\\\"message\\\":"));
-    // `[TIME] [LEVEL] [SOURCE] [MESSAGE]`.
-    let text = || line.splitn(4, "] [").nth(3);
-    let rest = is_json.then(json).flatten().map(|(_, rest)| rest).or_else(text)?;
+    let rest = if is_json
+        && let Some((_, rest)) =
+            line.split_once("\"message\":").or_else(|| line.split_once("\\\"message\\\":"))
+    {
+        rest
+    } else {
+        // `[TIME] [LEVEL] [SOURCE] [MESSAGE]`.
+        line.splitn(4, "] [").nth(3)?
+    };
     Some(rest.trim_start_matches([' ', '\\', '"']))
 }
 
-/// The number in `[name=7]`, `"name":7` or `"name":"7"`.
+/// The number in the last field of a log line like `[name=7]`, `"name":7` or `"name":"7"`.
 fn field(line: &str, name: &str) -> Option<u64> {
-    line.rmatch_indices(name).find_map(|(at, _)| {
-        let rest = line[at + name.len()..].trim_start_matches(['\\', '"']);
-        let value = rest.strip_prefix(['=', ':']).filter(|_| line[..at].ends_with(['[', '"']))?;
+    line.rmatch_indices(name).find_map(|(start, _)| {
+        // Ignore a match at the end of a longer name.
+        if !line[..start].ends_with(['[', '"']) {
+            return None;
+        }
+        let rest = line[start + name.len()..].trim_start_matches(['\\', '"']);
+        let value = rest.strip_prefix(['=', ':'])?;
         number(value.trim_start_matches([' ', '\\', '"']))
     })
 }
 
-/// The number that a text begins with. One that ends with the line may have been cut.
+/// The number that a text begins with. `None` if nothing follows it, as it may have been cut.
 fn number(text: &str) -> Option<u64> {
     text[..text.find(|c: char| !c.is_ascii_digit())?].parse().ok()
 }
@@ -332,6 +390,7 @@ fn is_fatal(line: &str) -> bool {
         .any(|level| line.contains(level))
 }
 
+/// The cause that a FATAL line of TiKV names. Any unknown cause counts as a panic.
 fn fatal(line: &str) -> Message {
     let causes = [
         ("StoreTombstone", Message::RefusedAsTombstone),
@@ -348,22 +407,29 @@ fn fatal(line: &str) -> Message {
     cause.map_or(Message::Panic, |(_, message)| message)
 }
 
-/// The first time such as `2025/05/06 10:04:41.004 +08:00`, in Unix milliseconds.
+/// Parses the first time like `2025/05/06 10:04:41.004 +08:00` in a line to Unix milliseconds.
 fn time(line: &str) -> Option<u64> {
-    const SHAPE: &[u8] = b"0000/00/00 00:00:00.000 +00:00";
-    let fits = |(byte, shape): (&u8, &u8)| match shape {
+    const PATTERN: &[u8] = b"0000/00/00 00:00:00.000 +00:00";
+    let fits = |(byte, expected): (&u8, &u8)| match expected {
         b'0' => byte.is_ascii_digit(),
         b'+' => matches!(byte, b'+' | b'-'),
-        _ => byte == shape,
+        _ => byte == expected,
     };
-    let text = line.as_bytes().windows(SHAPE.len()).find(|it| it.iter().zip(SHAPE).all(fits))?;
+    let mut windows = line.as_bytes().windows(PATTERN.len());
+    let text = windows.find(|window| window.iter().zip(PATTERN).all(fits))?;
+
+    // The positions below are those in `PATTERN`.
     let digits = |from: usize, to: usize| {
         text[from..to].iter().fold(0_i16, |sum, digit| sum * 10 + i16::from(digit - b'0'))
     };
-    let [month, day, hour, minute, second] = [5, 8, 11, 14, 17].map(|at| digits(at, at + 2) as i8);
-    let local = DateTime::new(digits(0, 4), month, day, hour, minute, second, 0).ok()?;
-    let offset = i64::from(digits(25, 27) * 60 + digits(28, 30)) * 60;
-    let offset = if text[24] == b'-' { -offset } else { offset };
-    let seconds = local.duration_since(date(1970, 1, 1).into()).as_secs() - offset;
-    (seconds * 1_000 + i64::from(digits(20, 23))).try_into().ok()
+    let year = digits(0, 4);
+    let [month, day, hour, minute, second] =
+        [5, 8, 11, 14, 17].map(|start| digits(start, start + 2) as i8);
+    let millis = i64::from(digits(20, 23));
+    let zone_sign = if text[24] == b'-' { -1 } else { 1 };
+    let zone_seconds = zone_sign * i64::from(digits(25, 27) * 60 + digits(28, 30)) * 60;
+
+    let local = DateTime::new(year, month, day, hour, minute, second, 0).ok()?;
+    let seconds = local.duration_since(date(1970, 1, 1).into()).as_secs() - zone_seconds;
+    (seconds * 1_000 + millis).try_into().ok()
 }

@@ -1,4 +1,5 @@
-//! PD's own members. They are those that PD lists: TiUP also shows nodes that have never joined.
+//! Merges what pd-ctl and TiUP say about the members of the PD cluster. PD's own list decides who
+//! is a member, because TiUP also shows nodes that have never joined.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,13 +9,14 @@ use crate::Snapshot;
 
 /// An entry of `pd-ctl health` or `pd-ctl member`.
 pub(super) enum Member {
-    /// With its address as TiUP calls it, and its health if this is the answer of `health`.
+    /// The member's `host:port`, as in TiUP's node IDs, and its health if the entry has one.
     Started(String, Option<bool>),
-    /// With its ID. A member publishes its name and its client address when it starts.
+    /// Only the member's ID. A member publishes its name and its client address when it starts.
     Unstarted(u64),
 }
 
 impl Member {
+    /// Parses an entry. `None` if it has neither a client URL nor an ID.
     pub(super) fn read(value: Value<'_>) -> Option<Member> {
         let urls = value.get("client_urls").into_iter().flat_map(Value::children);
         let Some(url) = urls.filter_map(Value::string).next() else {
@@ -30,13 +32,15 @@ pub(super) fn address(url: &str) -> &str {
     url.split_once("://").map_or(url, |(_, address)| address).trim_end_matches('/')
 }
 
-/// The members in all files so far. Of two entries for one, the worse counts.
+/// The PD members in all files so far, by address. A member is Up only if every entry says so.
 #[derive(Default)]
 pub(super) struct FoundMembers {
+    /// Whether each member is healthy, from `pd-ctl health`.
     health: BTreeMap<String, bool>,
+    /// The members that were listed without their health.
     listed: BTreeSet<String>,
     unstarted: BTreeSet<u64>,
-    /// The rows of `tiup cluster display`.
+    /// Whether each PD node is Up, from `tiup cluster display`.
     rows: BTreeMap<String, bool>,
     has_leader_row: bool,
 }
@@ -44,34 +48,45 @@ pub(super) struct FoundMembers {
 impl FoundMembers {
     pub(super) fn add(&mut self, member: Member) {
         match member {
-            Member::Started(id, Some(is_up)) => {
-                *self.health.entry(printable(&id)).or_insert(true) &= is_up;
+            Member::Started(address, Some(is_up)) => {
+                *self.health.entry(printable(&address)).or_insert(true) &= is_up;
             }
-            Member::Started(id, None) => _ = self.listed.insert(printable(&id)),
-            Member::Unstarted(id) => _ = self.unstarted.insert(id),
+            Member::Started(address, None) => {
+                self.listed.insert(printable(&address));
+            }
+            Member::Unstarted(id) => {
+                self.unstarted.insert(id);
+            }
         }
     }
 
     /// Adds a row of TiUP. The leader's status is `Up|L`, and the dashboard's `Up|UI`.
     pub(super) fn add_row(&mut self, id: &str, status: &str) {
-        let has = |mark: &str| status.split('|').any(|it| it == mark);
-        *self.rows.entry(printable(id)).or_insert(true) &= has("Up");
-        self.has_leader_row |= has("L");
+        let has_flag = |flag: &str| status.split('|').any(|part| part == flag);
+        *self.rows.entry(printable(id)).or_insert(true) &= has_flag("Up");
+        self.has_leader_row |= has_flag("L");
     }
 
+    /// Moves the members into the snapshot. TiUP's rows stand in if `pd-ctl health` is missing.
     pub(super) fn finish(self, snapshot: &mut Snapshot) {
         let FoundMembers { mut health, listed, unstarted, mut rows, has_leader_row } = self;
         if health.is_empty() {
-            // TiUP may know the members under other addresses, and then its rows have to do.
+            // Drop the nodes that PD does not list, unless TiUP knows the members under other
+            // addresses.
             if !listed.is_empty() && listed.iter().all(|id| rows.contains_key(id)) {
                 rows.retain(|id, _| listed.contains(id));
             }
             health = rows;
             snapshot.shows_pd_leader |= has_leader_row;
         } else {
-            health.iter_mut().for_each(|(id, is_up)| *is_up &= rows.get(id) != Some(&false));
+            for (address, is_up) in &mut health {
+                if rows.get(address) == Some(&false) {
+                    *is_up = false;
+                }
+            }
         }
-        (snapshot.pd_members, snapshot.listed_pd_members) = (health, listed);
+        snapshot.pd_members = health;
+        snapshot.listed_pd_members = listed;
         snapshot.unstarted_pd_members = unstarted;
     }
 }

@@ -1,11 +1,15 @@
-//! From what an operator has at hand to a [`Snapshot`]: kinds are recognised by content.
+//! Reads an operator's files and pastes into a [`Snapshot`]. Each is recognised by its content.
 //!
-//! [`Reader::read`] goes through a file once. `archive` unpacks it, `encoding` decodes it, `source`
-//! gives it a buffer at a time, and `line` tells `file` what each line is. `json` and `table` take
-//! apart what has a structure, and `values` and `rows` tell what that is. `pd`, `settings`,
-//! `tikv_ctl`, `tiup` and `log` know the fields of each tool. At the end, `members`, `stores`,
-//! `regions` and `rules` decide what is left of several descriptions, `new_leader` takes back what
-//! PD cannot know yet, and `whole` checks them against each other.
+//! Start at [`Reader::read`], which makes one pass over a file:
+//!
+//! 1. `archive` unpacks it, `encoding` decodes it, and `source` buffers it.
+//! 2. `file` asks `line` to classify each line, and passes it to the `json` or the `table` parser.
+//! 3. `json_values` and `rows` recognise the parsed values and rows. `pd`, `settings`, `tikv_ctl`,
+//!    `tiup` and `log` know the fields of each tool.
+//!
+//! Several files may describe the same store or Region. [`Reader::finish`] merges the descriptions
+//! (`pd_members`, `stores`, `regions`, `rules`), discards the store states that a new PD leader
+//! cannot know yet (`new_leader`), and compares the files with each other (`cross_checks`).
 
 mod archive;
 mod encoding;
@@ -51,12 +55,12 @@ pub(crate) use settings::Stated;
 use stores::FoundStores;
 use tikv_ctl::Dump;
 
-/// Reads files and pastes, in any order, and puts together what they say of one cluster.
+/// Reads files and pastes, in any order, and merges them into a snapshot of one cluster.
 #[derive(Default)]
 pub struct Reader {
-    /// What needs no further thought.
+    /// The result. Until `finish`, it has only the facts that need no merging.
     snapshot: Snapshot,
-    /// In the order in which they were read, older versions of the same Region too.
+    /// Every description of a Region in the order of reading, including older epochs.
     regions: Vec<Found>,
     /// From `tikv_region_status`.
     ranges: BTreeMap<RegionId, Range>,
@@ -65,17 +69,17 @@ pub struct Reader {
     rules: FoundRules,
     settings: Settings,
     names: BTreeMap<TableId, Name>,
-    /// The stages in each file.
+    /// The stages of an unsafe recovery, file by file.
     recoveries: Vec<Vec<RecoveryStage>>,
-    /// With the names of their files.
+    /// The Raft log positions that tikv-ctl printed, each with the name of its file.
     dumps: Vec<(String, Dump)>,
     /// The names of all files, in the order in which they were read.
     files: Vec<String>,
     /// The reports that PD was still waiting for in an earlier sample.
     earlier: Option<new_leader::Silence>,
-    /// In how many files something could be used.
+    /// The number of files that had usable content.
     used: usize,
-    /// The files in which nothing could be used.
+    /// The names of the files without usable content, by the kind of content that they have.
     not_used: BTreeMap<Kind, Vec<String>>,
 }
 
@@ -88,33 +92,35 @@ impl Reader {
         archive::read(self, name, &mut input)
     }
 
-    /// A reader for a later sample of the same cluster. Whatever has not reported to PD's leader in
-    /// both samples is really silent.
+    /// A reader for a later sample of the same cluster. A store or Region that has not reported to
+    /// PD's leader in either sample is really silent, and not just unknown to a new leader.
     pub fn after(earlier: &Snapshot) -> Reader {
         Reader { earlier: new_leader::Silence::of(earlier), ..Reader::default() }
     }
 
-    /// In how many files something could be used so far.
+    /// The number of files so far that had usable content.
     pub fn count_used(&self) -> usize {
         self.used
     }
 
-    /// What was understood, and what is missing.
+    /// Merges everything that was read into a snapshot, whose `problems` say what is missing.
     pub fn finish(mut self) -> Snapshot {
         std::mem::take(&mut self.members).finish(&mut self.snapshot);
         self.stores.merge(&mut self.snapshot);
         let has_rows = self.finish_regions();
         self.stores.finish(&mut self.snapshot);
         self.finish_logs();
+
         let Reader { mut snapshot, mut recoveries, .. } = self;
         self.rules.finish(&mut snapshot);
         self.settings.finish(&mut snapshot);
-        // The file with the latest stage comes last.
-        let latest = |stages: &[RecoveryStage]| stages.iter().map(|it| it.time.clone()).max();
+        // The file with the latest recovery stage comes last.
+        let latest = |stages: &[RecoveryStage]| stages.iter().map(|stage| stage.time.clone()).max();
         recoveries.sort_by_cached_key(|stages| (latest(stages), stages.len(), stages.clone()));
         recoveries.dedup();
         snapshot.recovery = recoveries.concat();
         snapshot.sightings.sort();
+
         add_names(&mut snapshot, self.names);
         find_keyspaces(&mut snapshot);
         add_tiflash_rules(&mut snapshot);
@@ -123,7 +129,9 @@ impl Reader {
         let new_leader = new_leader::doubt(&mut snapshot, self.earlier.as_ref());
         snapshot.problems.extend(new_leader);
         snapshot.problems.extend(whole::missing(&snapshot));
-        snapshot.problems.extend(has_rows.then(|| whole::missing_rows(&snapshot)).flatten());
+        if has_rows {
+            snapshot.problems.extend(whole::missing_rows(&snapshot));
+        }
         for (kind, mut files) in self.not_used {
             files.sort();
             snapshot.problems.push(Problem::NotUsed { kind, files });
@@ -133,77 +141,60 @@ impl Reader {
         snapshot
     }
 
-    /// Moves the Regions into the snapshot. Returns whether some are known only from rows of SQL.
+    /// Merges the descriptions of Regions into the snapshot, and reports what they lack. Returns
+    /// whether the peers of some Region are known only from the rows of an SQL result.
     fn finish_regions(&mut self) -> bool {
-        let (snapshot, found) = (&mut self.snapshot, &mut self.regions);
-        regions::join(found, &std::mem::take(&mut self.ranges));
+        let snapshot = &mut self.snapshot;
+        let mut parsed = std::mem::take(&mut self.regions);
+        regions::join(&mut parsed, &std::mem::take(&mut self.ranges));
         let Contradictions { regions: differing, changed } =
-            regions::keep_newest(found, &snapshot.unheard());
-        let mut unplaced: Vec<Found> =
-            found.extract_if(.., |found| found.detail < Detail::Range).collect();
-        let outdated = regions::without_overlaps(found);
-        snapshot.without_range = unplaced.len();
-        found.append(&mut unplaced);
-        let without_roles = found.iter().filter(|found| !found.has_roles).count();
-        let without_marks = found.iter().filter(|found| !found.has_marks).count();
-        let has_rows = found.iter().any(|found| found.is_from_rows);
+            regions::keep_newest(&mut parsed, &snapshot.unheard());
 
-        let (mut leaders, mut down) = (Vec::new(), Vec::new());
-        let (mut pending, mut witnesses) = (Vec::new(), Vec::new());
-        for found in found.iter_mut().filter(|found| !found.has_roles) {
-            learn_roles(&mut found.region, &snapshot.stores);
-        }
-        snapshot.regions = regions::packed(found);
-        let unreported = found.iter().filter(|found| found.is_unreported);
-        let mut unreported = Vec::from_iter(unreported.map(|found| found.region.id));
-        unreported.sort_unstable();
-        snapshot.unreported = unreported.into_iter().collect();
-        for found in std::mem::take(found) {
-            leaders.extend(found.leader.map(|leader| (found.region.id, leader)));
-            down.extend(found.down);
-            pending.extend(found.pending);
-            witnesses.extend(found.witnesses);
-        }
-        // What is in order is quick to put into a map or set.
-        leaders.sort_unstable();
-        down.sort_unstable();
-        pending.sort_unstable();
-        witnesses.sort_unstable();
-        snapshot.leaders = leaders.into_iter().collect();
-        snapshot.down_peers = down.iter().map(|(peer, _)| *peer).collect();
-        snapshot.down_seconds = down.into_iter().filter_map(|(id, it)| Some((id, it?))).collect();
-        snapshot.pending_peers = pending.into_iter().collect();
-        snapshot.witnesses = witnesses.into_iter().collect();
+        // Regions without a key range cannot be checked for overlaps, and go to the end.
+        let mut without_range: Vec<Found> =
+            parsed.extract_if(.., |region| region.detail < Detail::Range).collect();
+        let outdated = regions::without_overlaps(&mut parsed);
+        snapshot.without_range = without_range.len();
+        parsed.append(&mut without_range);
+
+        let without_roles = parsed.iter().filter(|region| !region.has_roles).count();
+        let without_status = parsed.iter().filter(|region| !region.has_marks).count();
+        let has_rows = parsed.iter().any(|region| region.is_from_rows);
+        add_regions(snapshot, parsed);
 
         if !differing.is_empty() {
             snapshot.problems.push(Problem::RegionsDiffer { regions: differing });
         }
-        let named = |files: [u32; 2]| files.map(|file| self.files[file as usize].clone());
-        let changed = changed.into_iter().map(|(files, regions)| (regions, named(files)));
+        let file_names =
+            |indexes: [u32; 2]| indexes.map(|index| self.files[index as usize].clone());
+        let changed = changed.into_iter().map(|(files, count)| (count, file_names(files)));
+        // Only the pair of files with the most changed Regions is reported.
         if let Some((regions, files)) = changed.max() {
             snapshot.problems.push(Problem::TwoMoments { files, regions });
         }
         if !outdated.is_empty() {
             snapshot.problems.push(Problem::Outdated { regions: outdated });
         }
-        if 0 < without_roles {
+        if without_roles > 0 {
             snapshot.problems.push(Problem::NoRoles { count: without_roles });
         }
-        if 0 < without_marks {
-            snapshot.problems.push(Problem::NoMarks { count: without_marks });
+        if without_status > 0 {
+            snapshot.problems.push(Problem::NoMarks { count: without_status });
         }
-        if 0 < snapshot.without_range {
+        if snapshot.without_range > 0 {
             snapshot.problems.push(Problem::NoRanges { count: snapshot.without_range });
         }
         has_rows
     }
 
+    /// Adds the Raft log positions from tikv-ctl, or a problem if a file's store is ambiguous.
     fn finish_logs(&mut self) {
         for (file, dump) in std::mem::take(&mut self.dumps) {
             match dump.store(&file) {
                 Some(store) => {
-                    let logs = dump.logs.into_iter().map(|(region, log)| ((region, store), log));
-                    logs.for_each(|(replica, log)| keep_max(&mut self.snapshot.logs, replica, log));
+                    for (region, position) in dump.logs {
+                        keep_max(&mut self.snapshot.logs, (region, store), position);
+                    }
                 }
                 None => {
                     let stores = dump.stores.into_iter().collect();
@@ -214,19 +205,59 @@ impl Reader {
     }
 }
 
-/// A text without control characters: a terminal would obey them.
+/// Moves the merged Regions into the snapshot, which keeps their leaders and the status of their
+/// peers in maps and sets of its own.
+fn add_regions(snapshot: &mut Snapshot, mut parsed_regions: Vec<Found>) {
+    for parsed in parsed_regions.iter_mut().filter(|parsed| !parsed.has_roles) {
+        learn_roles(&mut parsed.region, &snapshot.stores);
+    }
+    snapshot.regions = regions::packed(&parsed_regions);
+
+    let mut unreported = Vec::new();
+    let mut leaders = Vec::new();
+    let mut down = Vec::new();
+    let mut pending = Vec::new();
+    let mut witnesses = Vec::new();
+    for parsed in parsed_regions {
+        if parsed.is_unreported {
+            unreported.push(parsed.region.id);
+        }
+        if let Some(leader) = parsed.leader {
+            leaders.push((parsed.region.id, leader));
+        }
+        down.extend(parsed.down);
+        pending.extend(parsed.pending);
+        witnesses.extend(parsed.witnesses);
+    }
+
+    // A sorted map or set is built fastest from sorted input.
+    unreported.sort_unstable();
+    leaders.sort_unstable();
+    down.sort_unstable();
+    pending.sort_unstable();
+    witnesses.sort_unstable();
+    snapshot.unreported = unreported.into_iter().collect();
+    snapshot.leaders = leaders.into_iter().collect();
+    snapshot.down_peers = down.iter().map(|(peer, _)| *peer).collect();
+    snapshot.down_seconds =
+        down.into_iter().filter_map(|(peer, seconds)| Some((peer, seconds?))).collect();
+    snapshot.pending_peers = pending.into_iter().collect();
+    snapshot.witnesses = witnesses.into_iter().collect();
+}
+
+/// Replaces control characters, which a terminal would interpret.
 fn printable(text: &str) -> String {
     text.replace(char::is_control, "\u{FFFD}")
 }
 
-/// Of two values for one key keeps the greater, so that the order of the files does not matter.
+/// Inserts `value` unless the key has a greater one, so that the order of files does not matter.
 fn keep_max<K: Ord, V: Ord>(map: &mut BTreeMap<K, V>, key: K, value: V) {
     if map.get(&key).is_none_or(|known| *known < value) {
         map.insert(key, value);
     }
 }
 
-/// Where the roles of the members are not known, those on TiFlash are learners.
+/// Makes the peers on TiFlash stores learners. For Regions that were given without roles.
 fn learn_roles(region: &mut Region, stores: &BTreeMap<StoreId, Store>) {
     for peer in &mut region.peers {
         if stores.get(&peer.store).is_some_and(|store| store.meta.engine == Engine::TiFlash) {
@@ -235,26 +266,37 @@ fn learn_roles(region: &mut Region, stores: &BTreeMap<StoreId, Store>) {
     }
 }
 
+/// Names each table `database.table`, and each partition `database.table partition`.
 fn add_names(snapshot: &mut Snapshot, names: BTreeMap<TableId, Name>) {
     for (id, Name { partition, database, table, .. }) in names {
-        let suffix = partition.as_ref().map(|it| format!(" {it}")).unwrap_or_default();
+        let suffix = partition.as_ref().map(|name| format!(" {name}")).unwrap_or_default();
         snapshot.table_names.insert(id, format!("{database}.{table}{suffix}"));
-        snapshot.partitions.extend(partition.map(|partition| (id, partition)));
-        snapshot.dotted_databases.extend(database.contains('.').then_some((id, database)));
+        if let Some(partition) = partition {
+            snapshot.partitions.insert(id, partition);
+        }
+        // Such a name cannot be split again at its first dot.
+        if database.contains('.') {
+            snapshot.dotted_databases.insert(id, database);
+        }
     }
 }
 
 /// Finds the keyspaces that have tables. PD 8.x has Regions at the bounds of keyspaces without any.
 fn find_keyspaces(snapshot: &mut Snapshot) {
-    let starts = || snapshot.with_ranges().iter().map(|region| &region.start);
-    let keyspaces: Vec<u32> = starts().filter_map(keyspace_and_table).map(|(id, _)| id).collect();
+    let start_keys = || snapshot.with_ranges().iter().map(|region| &region.start);
+    let keyspaces: Vec<u32> =
+        start_keys().filter_map(keyspace_and_table).map(|(keyspace, _)| keyspace).collect();
     let (Some(first), Some(last)) = (keyspaces.first(), keyspaces.last()) else { return };
-    if first == last && starts().all(|key| key.table().is_none()) {
+
+    // The keys are sorted, so this means that all tables are in one keyspace.
+    if first == last && start_keys().all(|key| key.table().is_none()) {
         snapshot.keyspace = Some(*first);
     } else {
+        // Table IDs repeat across keyspaces, so the names from SQL cannot be used.
         snapshot.problems.push(Problem::Keyspaces { count: keyspaces.len() });
+        let regions = snapshot.with_ranges().iter();
         let ids: BTreeSet<TableId> =
-            snapshot.with_ranges().iter().filter_map(|it| snapshot.table_of(&it.start)).collect();
+            regions.filter_map(|region| snapshot.table_of(&region.start)).collect();
         snapshot.has_keyspaces = true;
         for id in ids {
             if let (Some(keyspace), table) = snapshot.keyspace_of(id) {
@@ -265,11 +307,12 @@ fn find_keyspaces(snapshot: &mut Snapshot) {
     snapshot.has_keyspaces = true;
 }
 
-/// A rule of TiFlash gives the number of replicas where `tiflash_replica` does not.
+/// Sets the table of each placement rule. A rule of the group `tiflash` also gives its table's
+/// replica count and location labels, unless `information_schema.tiflash_replica` did.
 fn add_tiflash_rules(snapshot: &mut Snapshot) {
-    for at in 0..snapshot.rules.len() {
-        let table = snapshot.table_of(&snapshot.rules[at].start);
-        let rule = &mut snapshot.rules[at];
+    for index in 0..snapshot.rules.len() {
+        let table = snapshot.table_of(&snapshot.rules[index].start);
+        let rule = &mut snapshot.rules[index];
         rule.table = table;
         if let (Some(table), "tiflash") = (table, rule.group.id.as_str()) {
             snapshot.tiflash_replicas.entry(table).or_insert(rule.count);
@@ -281,14 +324,22 @@ fn add_tiflash_rules(snapshot: &mut Snapshot) {
     }
 }
 
-/// `tiflash_replica` lists a partitioned table under its own ID, which no key has.
+/// Gives each partition the TiFlash replica count of its table. `tiflash_replica` lists a
+/// partitioned table under the table's ID, but keys have the IDs of the partitions.
 fn inherit_tiflash_replicas(snapshot: &mut Snapshot) {
-    let wanted = snapshot.tiflash_replicas.iter();
-    let by_name: BTreeMap<(&str, &str), u64> =
-        wanted.filter_map(|(id, count)| Some((snapshot.database_and_name(*id)?, *count))).collect();
-    let open = snapshot.partitions.keys().filter(|id| !snapshot.tiflash_replicas.contains_key(id));
-    let inherited: Vec<_> = open
-        .filter_map(|id| Some((*id, *by_name.get(&snapshot.database_and_name(*id)?)?)))
+    let counts = &snapshot.tiflash_replicas;
+    let counts_by_name: BTreeMap<(&str, &str), u64> = counts
+        .iter()
+        .filter_map(|(id, count)| Some((snapshot.database_and_name(*id)?, *count)))
         .collect();
+
+    let mut inherited = Vec::new();
+    for partition in snapshot.partitions.keys().filter(|id| !counts.contains_key(id)) {
+        if let Some(table_name) = snapshot.database_and_name(*partition)
+            && let Some(count) = counts_by_name.get(&table_name)
+        {
+            inherited.push((*partition, *count));
+        }
+    }
     snapshot.tiflash_replicas.extend(inherited);
 }

@@ -1,4 +1,4 @@
-//! Recognises a new leader of PD, whose empty memory must not be taken for the cluster's state.
+//! Recognises a new PD leader, whose empty cache must not be taken for the cluster's state.
 //!
 //! Such a leader shows the capacity `0B` for each store that has not reported to it, and the size 0
 //! for each such Region. Dead stores and Regions without a majority stay so for good, so neither
@@ -14,12 +14,12 @@ use sim::{RegionId, StoreId};
 
 use crate::{Problem, Snapshot, Store};
 
-/// The oldest heartbeat that a new leader may have of a living store. PD stores one every five
-/// minutes, and the election and the next report take less than another.
+/// The oldest heartbeat that a new leader may have of a running store. PD persists one every five
+/// minutes, and the election and the next report take less than another minute.
 /// PD: `store.go:storePersistInterval`.
 const OLDEST_HEARTBEAT_MS: u64 = 6 * MINUTE;
 
-/// Each Region with a leader reports within a minute.
+/// Each Region with a leader reports within a minute. The rest is a margin.
 const REGION_REPORT_MS: u64 = 70 * SECOND;
 
 /// The stores and Regions that had not reported in an earlier sample, and its time.
@@ -30,6 +30,7 @@ pub(super) struct Silence {
 }
 
 impl Silence {
+    /// `None` if the time of the sample is unknown.
     pub(super) fn of(earlier: &Snapshot) -> Option<Silence> {
         let stores = earlier.stores.values().filter(|store| store.is_unreported);
         Some(Silence {
@@ -40,57 +41,105 @@ impl Silence {
     }
 }
 
-/// Takes back the state of each store that may only not have reported yet. Returns the problem, if
-/// PD's leader may be new.
-pub(super) fn doubt(snapshot: &mut Snapshot, earlier: Option<&Silence>) -> Option<Problem> {
-    // An earlier sample counts once a report was due in between.
-    let at_least = |ms: u64| earlier.filter(|it| snapshot.now_ms >= Some(it.at_ms + ms));
-    let (of_stores, of_regions) = (at_least(DISCONNECTED_AFTER), at_least(REGION_REPORT_MS));
-    let is_awaited = |store: &&Store| {
-        store.is_unreported && of_stores.is_none_or(|it| !it.stores.contains(&store.meta.id))
-    };
-    let is_up = |id| snapshot.stores.get(&id).is_some_and(|it| it.status == Some(StoreStatus::Up));
+/// What the Regions' missing reports say about the age of PD's leader.
+struct RegionReports {
+    /// How many Regions have a majority on Up stores, and so should be able to report.
+    with_majority: usize,
+    /// How many of those are *late*: they have not reported, and may still do so.
+    late: usize,
+    /// Whether so many Regions are late that the leader must be new.
+    are_many_late: bool,
+    has_region_without_majority: bool,
+    /// Whether no Region without a majority has reported.
+    are_all_without_majority_unreported: bool,
+}
 
-    // A Region with its majority on Up stores would have reported to an older leader. TiKV also
-    // reports the size 0 for a while, so it takes more than a few.
-    let (able, unable): (Vec<&Region>, Vec<&Region>) =
-        snapshot.regions.iter().partition(|it| has_majority(it, |peer| is_up(peer.store)));
-    let is_late = |id: &RegionId| {
-        snapshot.unreported.contains(id) && of_regions.is_none_or(|it| !it.regions.contains(id))
-    };
-    let late = Vec::from_iter(able.iter().map(|region| region.id).filter(is_late));
-    let leaderless = late.iter().filter(|id| !snapshot.leaders.contains_key(id)).count();
-    let are_regions_late =
-        late.len() > 1 && (10 * late.len() > able.len() || 100 * leaderless > able.len());
-    let mut awaited = snapshot.stores.values().filter(is_awaited);
-    // A store that has just been added has no report either, and no replicas.
-    let is_new = are_regions_late
-        || awaited.any(|it| is_up(it.meta.id) && it.region_count.is_some_and(|count| count > 0));
+impl RegionReports {
+    /// A Region that had not reported in the `earlier` sample either is silent, and not late.
+    fn new(snapshot: &Snapshot, earlier: Option<&Silence>) -> RegionReports {
+        let (with_majority, without_majority): (Vec<&Region>, Vec<&Region>) = snapshot
+            .regions
+            .iter()
+            .partition(|region| has_majority(region, |peer| is_up(snapshot, peer.store)));
+        let is_late = |id: &RegionId| {
+            snapshot.unreported.contains(id)
+                && earlier.is_none_or(|sample| !sample.regions.contains(id))
+        };
+        let late: Vec<RegionId> =
+            with_majority.iter().map(|region| region.id).filter(is_late).collect();
+        let late_without_leader =
+            late.iter().filter(|id| !snapshot.leaders.contains_key(id)).count();
 
-    // If the others have reported and these Regions never did, the leader has had time to hear
-    // their stores. A member that leads again still has the old sizes, and proves nothing.
-    let is_settled = !is_new
-        && 2 * late.len() < able.len()
-        && !unable.is_empty()
-        && unable.iter().all(|region| snapshot.unreported.contains(&region.id));
-    let latest = snapshot.stores.values().filter_map(|store| store.last_heartbeat).max();
-    let may_run = |store: &&Store| {
-        let age = latest.zip(store.last_heartbeat).map(|(now, then)| now - then);
-        // A masked file has the store as this function left it.
-        matches!(store.status, Some(StoreStatus::Disconnected) | None)
-            && !is_settled
-            && age.map_or(is_new, |ms| ms <= OLDEST_HEARTBEAT_MS)
-    };
-    // Late Regions show a new leader even where the stores' capacities do not, as when a store
-    // reports while PD writes its answer. With few stores Up, no Region is able, and none late.
-    let has_no_report = !unable.is_empty() && snapshot.unreported.len() == snapshot.regions.len();
-    let is_unheard = |store: &&Store| {
-        is_awaited(store) || (are_regions_late || has_no_report) && of_stores.is_none()
-    };
-    let doubtful = snapshot.stores.values().filter(is_unheard).filter(may_run);
-    let stores = Vec::from_iter(doubtful.map(|store| store.meta.id));
-    for store in snapshot.stores.values_mut().filter(|it| stores.contains(&it.meta.id)) {
-        store.status = None;
+        // TiKV also reports the size 0 for a while, so it takes more than a few late Regions: over
+        // 10%, or over 1% whose leader is unknown, too.
+        let total = with_majority.len();
+        let are_many_late =
+            late.len() > 1 && (10 * late.len() > total || 100 * late_without_leader > total);
+        RegionReports {
+            with_majority: total,
+            late: late.len(),
+            are_many_late,
+            has_region_without_majority: !without_majority.is_empty(),
+            are_all_without_majority_unreported: without_majority
+                .iter()
+                .all(|region| snapshot.unreported.contains(&region.id)),
+        }
     }
-    (is_new || !stores.is_empty()).then_some(Problem::NewLeader { stores, regions: late.len() })
+
+    /// Whether the leader has had time to hear from every running store: most Regions with a
+    /// majority have reported, and those without one never did. If those have a size, a member may
+    /// be leading again with its old cache, which proves nothing.
+    fn show_settled_leader(&self) -> bool {
+        2 * self.late < self.with_majority
+            && self.has_region_without_majority
+            && self.are_all_without_majority_unreported
+    }
+}
+
+fn is_up(snapshot: &Snapshot, store: StoreId) -> bool {
+    snapshot.stores.get(&store).is_some_and(|store| store.status == Some(StoreStatus::Up))
+}
+
+/// Resets the status to unknown for each Disconnected store that may only have had no time to
+/// report to a new PD leader. Returns the problem if the leader may be new.
+pub(super) fn doubt(snapshot: &mut Snapshot, earlier: Option<&Silence>) -> Option<Problem> {
+    // The earlier sample counts only if a report was due between the two samples.
+    let older_than = |ms: u64| earlier.filter(|sample| snapshot.now_ms >= Some(sample.at_ms + ms));
+    let store_sample = older_than(DISCONNECTED_AFTER);
+    let reports = RegionReports::new(snapshot, older_than(REGION_REPORT_MS));
+    let is_awaited = |store: &Store| {
+        store.is_unreported
+            && store_sample.is_none_or(|sample| !sample.stores.contains(&store.meta.id))
+    };
+
+    // A store that has just been added has not reported either, but it has no replicas.
+    let has_awaited_up_store = snapshot.stores.values().any(|store| {
+        let has_replicas = store.region_count.is_some_and(|count| count > 0);
+        is_awaited(store) && is_up(snapshot, store.meta.id) && has_replicas
+    });
+    let is_leader_new = reports.are_many_late || has_awaited_up_store;
+    if !is_leader_new && reports.show_settled_leader() {
+        return None;
+    }
+
+    // The Regions show a new leader even where the stores' capacities do not, as when a store
+    // reports while PD writes its answer. With few stores Up, no Region has a majority or is late.
+    let has_no_report =
+        reports.has_region_without_majority && snapshot.unreported.len() == snapshot.regions.len();
+    let doubts_all_stores = (reports.are_many_late || has_no_report) && store_sample.is_none();
+    let latest_heartbeat = snapshot.stores.values().filter_map(|store| store.last_heartbeat).max();
+
+    let mut stores = Vec::new();
+    for store in snapshot.stores.values_mut() {
+        let age_ms = latest_heartbeat.zip(store.last_heartbeat).map(|(now, then)| now - then);
+        // In a masked file, this function has already reset the status.
+        let may_be_running = matches!(store.status, Some(StoreStatus::Disconnected) | None)
+            && age_ms.map_or(is_leader_new, |ms| ms <= OLDEST_HEARTBEAT_MS);
+        if may_be_running && (doubts_all_stores || is_awaited(store)) {
+            store.status = None;
+            stores.push(store.meta.id);
+        }
+    }
+    (is_leader_new || !stores.is_empty())
+        .then_some(Problem::NewLeader { stores, regions: reports.late })
 }

@@ -1,10 +1,10 @@
-//! The command that printed an answer. `[]`, `Empty set` and filtered lists do not say what they
-//! are lists of, so the prompt before them decides, or else the name of the file.
+//! Tracks which command printed the next answer in a file. `[]`, `Empty set` and filtered lists do
+//! not say what they list, so the prompt before them decides, or else the name of the file.
 
 /// How much of a command is kept.
 const LONGEST: usize = 1 << 11;
 
-/// Where the next answer in a file comes from, in lower case.
+/// The file's name and the last command in it, both in lower case.
 pub(super) struct Origin {
     file: String,
     command: String,
@@ -16,7 +16,7 @@ impl Origin {
         Origin { file, command: String::new() }
     }
 
-    /// Takes in a line that is no part of an answer.
+    /// Handles a line outside any answer, which may begin a command or continue an SQL query.
     pub(super) fn line(&mut self, line: &str) {
         let line = line.to_lowercase();
         if is_command(&line) {
@@ -38,10 +38,11 @@ impl Origin {
 
     /// Whether the command, or without one the file's name, has this text.
     pub(super) fn says(&self, text: &str) -> bool {
-        if self.command.is_empty() { &self.file } else { &self.command }.contains(text)
+        let origin = if self.command.is_empty() { &self.file } else { &self.command };
+        origin.contains(text)
     }
 
-    /// Whether the file is named like the answer to one of the commands that are asked for.
+    /// Whether the file is named like the saved output of a command that a diagnosis asks for.
     pub(super) fn is_export(&self) -> bool {
         const SUBJECTS: &str = "store region health member rule config schedul evict operator \
             replica recovery display tomb input";
@@ -63,9 +64,9 @@ impl Origin {
 /// Whether a line is a prompt, or a command of pd-ctl, curl or SQL.
 pub(super) fn is_command(line: &str) -> bool {
     let line = line.trim_start().to_ascii_lowercase();
-    let begins = ["»", "$ ", "select ", "mysql ", "curl "];
-    let within = ["pd-ctl", "tiup ctl", "/pd/api/", "mysql>", "]> ", "> select", "]# ", "]$ "];
-    begins.iter().any(|text| line.starts_with(text))
-        || within.iter().any(|text| line.contains(text))
+    let prefixes = ["»", "$ ", "select ", "mysql ", "curl "];
+    let fragments = ["pd-ctl", "tiup ctl", "/pd/api/", "mysql>", "]> ", "> select", "]# ", "]$ "];
+    prefixes.iter().any(|text| line.starts_with(text))
+        || fragments.iter().any(|text| line.contains(text))
         || matches!(line.trim_end(), "select" | "$")
 }

@@ -1,5 +1,7 @@
-//! What PD says of stores, Regions, placement rules and a recovery, in the shapes of all its
-//! releases since 4.0.
+//! Parses PD's JSON for stores, Regions, placement rules and unsafe recovery, in the forms of all
+//! releases since 4.0 and those that people make with `--jq`. The input may be cut anywhere.
+//!
+//! A Region's *peer status* is its leader, and its down and pending peers.
 
 use std::collections::BTreeMap;
 
@@ -15,7 +17,7 @@ use super::units;
 use crate::Store;
 use crate::snapshot::RecoveryStage;
 
-/// A member by one of the names that people give it in `--jq`.
+/// The first of these fields that an object has. People rename fields with `--jq`.
 fn any<'a>(value: Value<'a>, names: &[&str]) -> Option<Value<'a>> {
     names.iter().find_map(|name| value.get(name))
 }
@@ -32,17 +34,23 @@ fn string(value: Value<'_>, names: &[&str]) -> String {
     any(value, names).and_then(Value::string).unwrap_or_default()
 }
 
-/// A store: an element of `stores`, or the answer about one.
+/// Parses an element of `stores`, or the answer about one store. It needs an ID and an address.
 pub(super) fn store(value: Value<'_>) -> Option<Store> {
     let store = value.get("store").unwrap_or(value);
     let status = value.get("status").unwrap_or(value);
     let id = StoreId(number(store, &["id", "store_id"])?);
     let address = any(store, &["address", "addr"])?.string()?;
     let labels = any(store, &["labels", "label"]);
-    let size = |name: &str| units::mib(&status.get(name)?.string()?);
-    let used = size("used_size").or_else(|| number(status, &["region_size"]));
-    let given = |name: &str| store.get(name)?.string().filter(|text| !text.is_empty());
-    let seconds = number(store, &["start_timestamp"]).filter(|seconds| *seconds != 0);
+    let size_mib = |name: &str| units::mib(&status.get(name)?.string()?);
+    let used_mib = size_mib("used_size").or_else(|| number(status, &["region_size"]));
+    let non_empty = |name: &str| store.get(name)?.string().filter(|text| !text.is_empty());
+    let start_seconds = number(store, &["start_timestamp"]).filter(|seconds| *seconds != 0);
+
+    // PD omits `labels` if there are none, so its absence counts only in PD's own form, and not in
+    // one that `--jq` made. Masked files set `engine_assumed` if the labels were not given.
+    let is_pd_form = value.get("store").is_some() && store.is_whole();
+    let has_labels = !is_true(store, "engine_assumed") && labels.map_or(is_pd_form, are_labels);
+
     let labeled = labeled_store(id, address, labels);
     Some(Store {
         status: store_status(&string(store, &["state_name", "state"])),
@@ -54,66 +62,66 @@ pub(super) fn store(value: Value<'_>) -> Option<Store> {
         slow_score: number(status, &["slow_score"]),
         is_unreported: string(status, &["capacity"]) == "0B",
         is_busy: is_true(status, "is_busy"),
-        peer_address: given("peer_address"),
-        node: given("tiup_node"),
-        // PD omits the field where there are no labels, so its absence counts only in PD's own
-        // shape, not in one that `--jq` made. Masked files mark labels that were not given.
-        has_labels: !is_true(store, "engine_assumed")
-            && labels.map_or(value.get("store").is_some() && store.is_whole(), are_labels),
-        space: space(size("capacity"), size("available"), used),
-        started_ms: seconds.and_then(|seconds| seconds.checked_mul(1_000)),
+        peer_address: non_empty("peer_address"),
+        node: non_empty("tiup_node"),
+        has_labels,
+        space: space(size_mib("capacity"), size_mib("available"), used_mib),
+        started_ms: start_seconds.and_then(|seconds| seconds.checked_mul(1_000)),
         ..labeled
     })
 }
 
-/// A heartbeat without a time zone, which a masked file has where SQL gave it.
+/// A store's heartbeat time without a time zone. A masked file has it if SQL described the store.
 pub(super) fn local_heartbeat(value: Value<'_>) -> Option<u64> {
     number(value.get("store")?, &["local_heartbeat_ms"])
 }
 
-/// TiFlash puts a `v` before its release.
+/// Removes the `v` that TiFlash puts before its version.
 pub(super) fn version(text: &str) -> String {
     text.trim_start_matches('v').to_owned()
 }
 
-/// A store that has sent no heartbeat since PD's start has the capacity 0.
+/// A store's disk space. `None` if a size is missing, or the capacity is 0, as for a store that
+/// has sent no heartbeat since PD's start.
 pub(super) fn space(
-    capacity: Option<u64>,
-    free: Option<u64>,
-    used: Option<u64>,
+    capacity_mib: Option<u64>,
+    available_mib: Option<u64>,
+    used_mib: Option<u64>,
 ) -> Option<DiskSpace> {
     // No disk has an exbibyte, and below that no percentage overflows.
-    let capacity_mib = capacity.filter(|mib| (1..1 << 40).contains(mib))?;
-    let available_mib = free?.min(capacity_mib);
-    let used_mib = used.unwrap_or(capacity_mib - available_mib).min(1 << 40);
+    const MAX_MIB: u64 = 1 << 40;
+    let capacity_mib = capacity_mib.filter(|mib| (1..MAX_MIB).contains(mib))?;
+    let available_mib = available_mib?.min(capacity_mib);
+    let used_mib = used_mib.unwrap_or(capacity_mib - available_mib).min(MAX_MIB);
     Some(DiskSpace { capacity_mib, used_mib, available_mib })
 }
 
-/// Whether this is a list of labels of which each can be read.
+/// Whether this is a complete list in which each label has a key and a value.
 fn are_labels(list: Value<'_>) -> bool {
     let is_label = |label: Value<'_>| label.get("key").is_some() && label.get("value").is_some();
     list.is_whole() && list.text().is_none() && list.children().all(is_label)
 }
 
-/// A store with these labels. TiFlash has `engine=tiflash`, and its compute nodes another engine
-/// that is not TiKV either.
+/// A store with the labels in `list`, of which `engine` sets its engine. TiFlash has
+/// `engine=tiflash`. Any other engine but TiKV is taken for a TiFlash compute node.
 pub(super) fn labeled_store(id: StoreId, address: String, list: Option<Value<'_>>) -> Store {
-    let label =
+    let key_and_value =
         |label: Value<'_>| Some((label.get("key")?.string()?, label.get("value")?.string()?));
-    let labels = list.into_iter().flat_map(Value::children).filter_map(label);
-    let (engine, labels): (Vec<_>, Vec<_>) = labels.partition(|(key, _)| key == "engine");
-    let other =
-        engine.iter().map(|(_, value)| value.as_str()).find(|it| !matches!(*it, "" | "tikv"));
-    let engine = if other.is_some() { Engine::TiFlash } else { Engine::TiKv };
+    let labels = list.into_iter().flat_map(Value::children).filter_map(key_and_value);
+    let (engine_labels, labels): (Vec<_>, Vec<_>) = labels.partition(|(key, _)| key == "engine");
+
+    let mut engine_names = engine_labels.iter().map(|(_, name)| name.as_str());
+    let other_engine = engine_names.find(|name| !matches!(*name, "" | "tikv"));
+    let engine = if other_engine.is_some() { Engine::TiFlash } else { Engine::TiKv };
     Store {
-        is_compute: other.is_some_and(|engine| engine != "tiflash"),
+        is_compute: other_engine.is_some_and(|name| name != "tiflash"),
         has_labels: list.is_some_and(are_labels),
         ..Store::new(StoreMeta { id, engine, address, labels: labels.into_iter().collect() })
     }
 }
 
-/// By the `state_name`, or the number of the `state`. The number of a store that is Up says
-/// nothing: PD finds out that one is Disconnected or Down by its last heartbeat.
+/// Parses a `state_name`, or the number in `state`. The number for Up gives `None`, because it
+/// also covers Disconnected and Down, which PD derives from the last heartbeat.
 pub(super) fn store_status(state: &str) -> Option<StoreStatus> {
     match state {
         "1" => Some(StoreStatus::Offline),
@@ -122,104 +130,130 @@ pub(super) fn store_status(state: &str) -> Option<StoreStatus> {
     }
 }
 
-/// A Region: an element of `regions`, the answer about one, or what `--jq` made of it.
+/// Parses an element of `regions`, the answer about one Region, or what `--jq` made of either.
+/// `None` if the description is damaged or contradicts itself.
 pub(super) fn region(value: Value<'_>) -> Option<Found> {
     let id = RegionId(number(value, &["id", "region_id"])?);
     if let Some(stores) = value.get("peer_stores").filter(|stores| stores.is_whole()) {
-        // Nobody gave the peers' own ids.
-        let peer = |store: Value<'_>| {
-            Some(Peer { id: PeerId(0), store: StoreId(store.number()?), role: PeerRole::Voter })
-        };
-        let peers = stores.children().take(MEMBERS + 1).map(peer).collect::<Option<Vec<Peer>>>()?;
-        let found =
-            |peers| Found { has_roles: false, ..Found::new(members(id, peers), Detail::Stores) };
-        return are_members(&peers).then(|| found(peers));
+        return region_from_peer_stores(id, stores);
     }
-    let mut found = Found::new(members(id, peers(value.get("peers")?)?), Detail::Members);
-    let range = (value.get("start_key").and_then(key), value.get("end_key").and_then(key));
-    if let (Some(start), Some(end)) = range {
-        // No Region is empty.
+
+    let peers = peers(value.get("peers")?)?;
+    let mut parsed = Found::new(members(id, peers), Detail::Members);
+    if let Some(start) = value.get("start_key").and_then(key)
+        && let Some(end) = value.get("end_key").and_then(key)
+    {
+        // No Region has an empty range.
         if !end.is_empty() && end <= start {
             return None;
         }
         if let Some(epoch) = any(value, &["epoch", "region_epoch"]) {
-            let [version, conf_ver] = ["version", "conf_ver"].map(|name| number(epoch, &[name]));
-            found.region.epoch = RegionEpoch { version: version?, conf_ver: conf_ver? };
+            let version = number(epoch, &["version"])?;
+            let conf_ver = number(epoch, &["conf_ver"])?;
+            parsed.region.epoch = RegionEpoch { version, conf_ver };
         }
-        found.region = Region { start, end, ..found.region };
-        found.detail = Detail::Range;
+        parsed.region = Region { start, end, ..parsed.region };
+        parsed.detail = Detail::Range;
     }
-    // Without a leader there is none, or one without an id.
-    found.leader = value.get("leader").and_then(|peer| number(peer, &["id"])).map(PeerId);
-    // A mark that cannot be read must not make its peer healthy. A cut is reported by itself.
-    let marks = |name: &str| {
-        let peers = value.get(name).into_iter().flat_map(Value::children);
-        let id = |mark: Value<'_>| number(mark.get("peer").unwrap_or(mark), &["id"]).map(PeerId);
-        let peers = peers.filter(move |mark| mark.is_whole() || id(*mark).is_some());
-        peers.map(move |mark| Some((id(mark)?, number(mark, &["down_seconds"]))))
-    };
-    found.down = marks("down_peers").collect::<Option<_>>()?;
-    // A million Regions have no room to spare.
-    found.down.shrink_to_fit();
-    found.pending = marks("pending_peers").map(|mark| Some(mark?.0)).collect::<Option<_>>()?;
-    found.has_marks = has_marks(value, found.detail);
-    found.is_unreported = number(value, &["approximate_size"]) == Some(0);
-    let peers = value.get("peers").into_iter().flat_map(Value::children);
-    let witnesses = peers.filter(|peer| is_true(*peer, "is_witness"));
-    found.witnesses = witnesses.filter_map(|peer| number(peer, &["id"]).map(PeerId)).collect();
-    // All come from one heartbeat. Where they do not agree, members are missing.
-    let mut reported =
-        found.leader.iter().chain(found.down.iter().map(|(id, _)| id)).chain(&found.pending);
-    reported.all(|peer| found.region.peer(*peer).is_some()).then_some(found)
+
+    parsed.is_unreported = number(value, &["approximate_size"]) == Some(0);
+    let peer_values = value.get("peers").into_iter().flat_map(Value::children);
+    let witnesses = peer_values.filter(|peer| is_true(*peer, "is_witness"));
+    parsed.witnesses = witnesses.filter_map(peer_id).collect();
+    with_peer_status(parsed, value)
 }
 
-/// Whether a Region would show its leader and its down and pending peers. PD omits what is empty,
-/// so that counts only in PD's own shape: in its list, or with the statistics that come last.
+/// A Region from a `peer_stores` list, which has only the stores of its peers. Each peer gets the
+/// ID 0 and is taken for a voter.
+fn region_from_peer_stores(id: RegionId, stores: Value<'_>) -> Option<Found> {
+    let voter_on = |store: Value<'_>| {
+        Some(Peer { id: PeerId(0), store: StoreId(store.number()?), role: PeerRole::Voter })
+    };
+    let peers = stores.children().take(MEMBERS + 1).map(voter_on).collect::<Option<Vec<Peer>>>()?;
+    if !are_members(&peers) {
+        return None;
+    }
+    Some(Found { has_roles: false, ..Found::new(members(id, peers), Detail::Stores) })
+}
+
+/// Adds the leader and the down and pending peers from the Region's JSON. `None` if one of these
+/// peers cannot be read, or is not among the Region's peers.
+fn with_peer_status(mut parsed: Found, value: Value<'_>) -> Option<Found> {
+    // A Region without a leader has no such field, or one without an ID.
+    parsed.leader = value.get("leader").and_then(peer_id);
+
+    // An unreadable entry must not make its peer look healthy, so it fails the whole Region. One
+    // that was cut before its ID is skipped: the cut is a problem of its own.
+    let listed_peers = |list_name: &str| {
+        let entries = value.get(list_name).into_iter().flat_map(Value::children);
+        let id = |entry: Value<'_>| peer_id(entry.get("peer").unwrap_or(entry));
+        let entries = entries.filter(move |entry| entry.is_whole() || id(*entry).is_some());
+        entries.map(move |entry| Some((id(entry)?, number(entry, &["down_seconds"]))))
+    };
+    parsed.down = listed_peers("down_peers").collect::<Option<_>>()?;
+    // Spare capacity adds up over a million Regions.
+    parsed.down.shrink_to_fit();
+    let pending = listed_peers("pending_peers").map(|entry| entry.map(|(id, _)| id));
+    parsed.pending = pending.collect::<Option<_>>()?;
+    parsed.has_marks = has_marks(value, parsed.detail);
+
+    // Peers and status come from one heartbeat, so an unknown ID means that peers are missing.
+    let down = parsed.down.iter().map(|(id, _)| id);
+    let mut reported = parsed.leader.iter().chain(down).chain(&parsed.pending);
+    reported.all(|peer| parsed.region.peer(*peer).is_some()).then_some(parsed)
+}
+
+fn peer_id(peer: Value<'_>) -> Option<PeerId> {
+    number(peer, &["id"]).map(PeerId)
+}
+
+/// Whether a Region's JSON would show its leader and its down and pending peers. PD omits empty
+/// fields, so their absence counts only in PD's own form: in its list, or with the statistics that
+/// come last.
 fn has_marks(value: Value<'_>, detail: Detail) -> bool {
     let has = |name: &str| value.children().any(|member| member.name() == name.as_bytes());
-    detail == Detail::Range && has("epoch") && (value.is_listed_region() || has("read_keys"))
-        || ["leader", "down_peers", "pending_peers"].into_iter().all(has)
+    let is_pd_form =
+        detail == Detail::Range && has("epoch") && (value.is_listed_region() || has("read_keys"));
+    is_pd_form || ["leader", "down_peers", "pending_peers"].into_iter().all(has)
 }
 
-/// A Region of which only the members are known.
+/// A Region of which only the peers are known.
 pub(super) fn members(id: RegionId, peers: Vec<Peer>) -> Region {
     Region { id, start: Key::default(), end: Key::default(), epoch: RegionEpoch::default(), peers }
 }
 
-/// All members, or none: one that was cut might decide about the majority.
+/// Parses all peers of a Region or none, because a missing one might decide about the majority.
 fn peers(list: Value<'_>) -> Option<Vec<Peer>> {
-    let peer = |peer: Value<'_>| {
-        let is_whole = peer.is_whole();
-        let id = PeerId(number(peer, &["id"])?);
-        let store = StoreId(number(peer, &["store_id"])?);
-        Some(Peer { id, store, role: role(peer)? }).filter(|_| is_whole)
-    };
-    let is_possible = list.is_whole() && list.children().take(MEMBERS + 1).count() <= MEMBERS;
-    if !is_possible {
+    if !list.is_whole() || list.children().take(MEMBERS + 1).count() > MEMBERS {
         return None;
     }
-    // A million Regions have no room to spare.
+
+    // Allocate exactly: spare capacity adds up over a million Regions.
     let mut peers = Vec::with_capacity(list.children().count());
-    for child in list.children() {
-        peers.push(peer(child)?);
+    for peer in list.children() {
+        if !peer.is_whole() {
+            return None;
+        }
+        let store = StoreId(number(peer, &["store_id"])?);
+        peers.push(Peer { id: peer_id(peer)?, store, role: role(peer)? });
     }
     are_members(&peers).then_some(peers)
 }
 
-/// More members than any Region has.
+/// More peers than any real Region has.
 pub(super) const MEMBERS: usize = 64;
 
-/// Whether these can be the members of a Region: there are some, not too many, and each is on a
-/// store of its own. No store has the id 0.
+/// Whether these can be the peers of a Region: there are some, not too many, and each is on a
+/// different store. No store has the ID 0.
 pub(super) fn are_members(peers: &[Peer]) -> bool {
-    let is_alone = |(at, peer): (usize, &Peer)| {
-        peer.store != StoreId(0) && peers[..at].iter().all(|other| other.store != peer.store)
+    let has_own_store = |(index, peer): (usize, &Peer)| {
+        peer.store != StoreId(0) && peers[..index].iter().all(|other| other.store != peer.store)
     };
-    (1..=MEMBERS).contains(&peers.len()) && peers.iter().enumerate().all(is_alone)
+    (1..=MEMBERS).contains(&peers.len()) && peers.iter().enumerate().all(has_own_store)
 }
 
-/// 4.0 has only `is_learner`, 5.0 only `role`, later releases have `role_name`, too. A voter's
-/// `role` is 0 and left out; `tikv-ctl` writes it as a name.
+/// Parses a peer's role. 4.0 has only `is_learner`, 5.0 only `role`, later releases `role_name`,
+/// too. A voter's `role` is 0 and left out. `tikv-ctl` writes `role` as a name.
 fn role(peer: Value<'_>) -> Option<PeerRole> {
     const ROLES: [PeerRole; 4] =
         [PeerRole::Voter, PeerRole::Learner, PeerRole::IncomingVoter, PeerRole::DemotingVoter];
@@ -228,7 +262,7 @@ fn role(peer: Value<'_>) -> Option<PeerRole> {
         let mut by_name = ROLES.iter().filter(|known| Some(known.name().as_bytes()) == role.text());
         return by_number.or_else(|| by_name.next()).copied();
     }
-    let is_learner = peer.get("is_learner").and_then(Value::text) == Some(b"true");
+    let is_learner = is_true(peer, "is_learner");
     Some(if is_learner { PeerRole::Learner } else { PeerRole::Voter })
 }
 
@@ -237,31 +271,43 @@ fn key(value: Value<'_>) -> Option<Key> {
     hex_key(value.text()?)
 }
 
+/// Parses a key in hexadecimal. `None` for any other character, or an odd number of digits.
 pub(super) fn hex_key(digits: &[u8]) -> Option<Key> {
-    let digit = |at: usize| char::from(*digits.get(at)?).to_digit(16);
+    let digit = |index: usize| char::from(*digits.get(index)?).to_digit(16);
     let mut bytes = Vec::with_capacity(digits.len() / 2);
-    for at in (0..digits.len()).step_by(2) {
-        bytes.push((digit(at)? << 4 | digit(at + 1)?) as u8);
+    for index in (0..digits.len()).step_by(2) {
+        bytes.push((digit(index)? << 4 | digit(index + 1)?) as u8);
     }
     Some(Key::new(&bytes))
 }
 
-/// A placement rule, alone or in the `rule-fits` of a Region.
+/// Parses an element of a rule's `label_constraints`.
+fn parse_label_constraint(value: Value<'_>) -> Option<LabelConstraint> {
+    let op_name = string(value, &["op"]);
+    Some(LabelConstraint {
+        key: value.get("key")?.string()?,
+        op: LabelOp::ALL.into_iter().find(|op| op.name() == op_name)?,
+        values: string_list(value, "values"),
+    })
+}
+
+/// The strings in an object's list with this name. Empty if there is no such list.
+fn string_list(value: Value<'_>, name: &str) -> Vec<String> {
+    value.get(name).into_iter().flat_map(Value::children).filter_map(Value::string).collect()
+}
+
+/// Parses a placement rule, alone or in the `rule-fits` of a Region. The settings of its group are
+/// filled in when all files have been read.
 pub(super) fn rule(value: Value<'_>) -> Option<Rule> {
-    // One that was cut may lack its constraints.
-    let rule = Some(value.get("rule").unwrap_or(value)).filter(|it| it.is_whole())?;
-    let strings = |value: Value<'_>| value.children().filter_map(Value::string).collect::<Vec<_>>();
-    let constraint = |value: Value<'_>| {
-        let op = string(value, &["op"]);
-        Some(LabelConstraint {
-            key: value.get("key")?.string()?,
-            op: LabelOp::ALL.into_iter().find(|known| known.name() == op)?,
-            values: value.get("values").map(strings).unwrap_or_default(),
-        })
-    };
+    let rule = value.get("rule").unwrap_or(value);
+    // A rule that was cut may lack its constraints.
+    if !rule.is_whole() {
+        return None;
+    }
+
     let constraints = rule.get("label_constraints").into_iter().flat_map(Value::children);
-    let constraints: Option<Vec<_>> = constraints.map(constraint).collect();
-    let role = string(rule, &["role"]);
+    let constraints: Option<Vec<_>> = constraints.map(parse_label_constraint).collect();
+    let role_name = string(rule, &["role"]);
     let start = rule.get("start_key").and_then(key)?;
     Some(Rule {
         group: RuleGroup { id: rule.get("group_id")?.string()?, index: 0, overrides: false },
@@ -269,10 +315,10 @@ pub(super) fn rule(value: Value<'_>) -> Option<Rule> {
         index: number(rule, &["index"]).unwrap_or(0),
         overrides: is_true(rule, "override"),
         end: rule.get("end_key").and_then(key)?,
-        role: RuleRole::ALL.into_iter().find(|known| known.name() == role)?,
+        role: RuleRole::ALL.into_iter().find(|role| role.name() == role_name)?,
         count: number(rule, &["count"]).filter(|count| *count <= MEMBERS as u64)?,
         constraints: constraints?,
-        location_labels: rule.get("location_labels").map(strings).unwrap_or_default(),
+        location_labels: string_list(rule, "location_labels"),
         isolation_level: string(rule, &["isolation_level"]),
         table: start.table(),
         start,
@@ -280,11 +326,13 @@ pub(super) fn rule(value: Value<'_>) -> Option<Rule> {
     })
 }
 
-/// A group of placement rules, whose rules were taken before.
+/// Parses the settings of a rule group. Any rules inside it were consumed before.
 pub(super) fn rule_group(value: Value<'_>) -> Option<RuleGroup> {
     // Go omits fields that have their zero value, so PD's own group has only its ID.
-    if string(value, &["id"]) != "pd" {
-        any(value, &["group_override", "group_index", "override", "index"])?;
+    let has_settings =
+        any(value, &["group_override", "group_index", "override", "index"]).is_some();
+    if !has_settings && string(value, &["id"]) != "pd" {
+        return None;
     }
     Some(RuleGroup {
         id: any(value, &["group_id", "id"])?.string()?,
@@ -293,19 +341,21 @@ pub(super) fn rule_group(value: Value<'_>) -> Option<RuleGroup> {
     })
 }
 
-/// A stage of `unsafe remove-failed-stores show`.
+/// Parses a stage of `unsafe remove-failed-stores show`. A line that was cut ends with `…`.
 pub(super) fn recovery_stage(value: Value<'_>) -> Option<RecoveryStage> {
-    let line = |line: Value<'_>| {
-        let cut = if line.is_whole() { "" } else { "…" };
-        Some(line.string()? + cut)
+    let line_text = |line: Value<'_>| {
+        let ellipsis = if line.is_whole() { "" } else { "…" };
+        Some(line.string()? + ellipsis)
     };
-    let lines = |value: Value<'_>| value.children().filter_map(line).collect::<Vec<_>>();
-    let action = |action: Value<'_>| {
-        let store = std::str::from_utf8(action.name()).ok()?.strip_prefix("store ")?;
-        Some((StoreId(store.parse().ok()?), lines(action)))
+    let lines = |list: Value<'_>| list.children().filter_map(line_text).collect::<Vec<_>>();
+    // `actions` has a member such as `"store 4": [...]` for each store.
+    let store_actions = |member: Value<'_>| {
+        let store = std::str::from_utf8(member.name()).ok()?.strip_prefix("store ")?;
+        Some((StoreId(store.parse().ok()?), lines(member)))
     };
+
     let actions = value.get("actions").into_iter().flat_map(Value::children);
-    let actions: BTreeMap<StoreId, Vec<String>> = actions.filter_map(action).collect();
+    let actions: BTreeMap<StoreId, Vec<String>> = actions.filter_map(store_actions).collect();
     let details = value.get("details").map(lines).unwrap_or_default();
     let [info, time] = ["info", "time"].map(|name| string(value, &[name]));
     let is_empty = info.is_empty() && details.is_empty();

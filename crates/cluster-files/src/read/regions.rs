@@ -1,4 +1,5 @@
-//! Which Regions are left of all that were read, as PD decides when it loads them.
+//! Merges the descriptions of Regions from all files. As when PD loads Regions, the newest epoch
+//! wins. A Region's *peer status* is its leader, and its down and pending peers.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -9,40 +10,40 @@ use sim::{PeerId, RegionId, StoreId};
 /// How much of a Region was given.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Detail {
-    /// The stores of its members.
+    /// Only the stores of its peers.
     Stores,
-    /// Rows of a table with its members; some may be missing.
+    /// Its peers as rows of an SQL result, of which some may be missing.
     Rows,
-    /// All its members.
+    /// All its peers.
     Members,
-    /// Its members and range, and mostly its epoch.
+    /// Its peers and key range, and usually its epoch.
     Range,
 }
 
-/// A Region as it was found in one place.
+/// One description of a Region, from one place in the input.
 pub(super) struct Found {
     pub(super) region: Region,
     pub(super) detail: Detail,
     pub(super) leader: Option<PeerId>,
-    /// With the seconds, where they were given.
+    /// The down peers, each with its `down_seconds` if given.
     pub(super) down: Vec<(PeerId, Option<u64>)>,
     pub(super) pending: Vec<PeerId>,
     pub(super) witnesses: Vec<PeerId>,
-    /// The place of its file among all, if PD gave it. Stores know some Regions in older epochs.
+    /// The index of its file, if this is PD's JSON. Stores know some Regions in older epochs.
     pub(super) file_of_pd: Option<u32>,
-    /// Whether its shape shows which members vote.
+    /// Whether the description shows which peers vote.
     pub(super) has_roles: bool,
-    /// Whether its shape shows the leader, and the down and pending peers.
+    /// Whether the description would show the leader, and the down and pending peers.
     pub(super) has_marks: bool,
     /// Whether its size is 0: see [`Snapshot::unreported`](crate::Snapshot::unreported).
     pub(super) is_unreported: bool,
-    /// Whether its members are rows of a table, of which some may be missing.
+    /// Whether its peers are rows of an SQL result, of which some may be missing.
     pub(super) is_from_rows: bool,
     /// Whether it comes from a masked file, whose keys must not mix with the real ones.
     pub(super) is_masked: bool,
 }
 
-/// A Region in `tikv_region_status`. The newer one is the greater.
+/// A Region's row in `tikv_region_status`. Ordered by epoch, so the newer one is the greater.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Range {
     pub(super) epoch: RegionEpoch,
@@ -68,7 +69,8 @@ impl Found {
         }
     }
 
-    /// Keeps the marks of the description that it replaces, for peers that are still members.
+    /// Takes over the peer status of the description that this one replaces, for the peers that
+    /// are still in the Region.
     fn inherit(&mut self, older: &Found) {
         let is_member = |peer: &PeerId| self.region.peer(*peer).is_some();
         if !self.has_marks {
@@ -76,135 +78,164 @@ impl Found {
         }
         self.has_marks |= older.has_marks;
         self.is_unreported |= older.is_unreported;
-        for (marks, older) in
+
+        for (peers, older_peers) in
             [(&mut self.pending, &older.pending), (&mut self.witnesses, &older.witnesses)]
         {
-            marks.extend(older.iter().copied().filter(is_member));
-            marks.sort_unstable();
-            marks.dedup();
+            peers.extend(older_peers.iter().copied().filter(is_member));
+            peers.sort_unstable();
+            peers.dedup();
         }
+
+        // Of two entries for one peer, keep the longer downtime.
         self.down.extend(older.down.iter().copied().filter(|(peer, _)| is_member(peer)));
         self.down.sort_unstable_by_key(|(peer, seconds)| (*peer, Reverse(*seconds)));
         self.down.dedup_by_key(|(peer, _)| *peer);
     }
 
-    /// Whether the two have other members. SQL does not show joint states, so its roles are not
-    /// compared.
+    /// Whether the two descriptions have different peers. SQL does not show joint states, so roles
+    /// are not compared if either comes from it.
     fn differs_from(&self, other: &Found) -> bool {
-        let has_roles = !self.is_from_rows && !other.is_from_rows;
-        let members = |found: &Found| {
-            let member = |peer: &Peer| (peer.store, peer.id, has_roles.then_some(peer.role));
-            found.region.peers.iter().map(member).collect::<BTreeSet<_>>()
+        let compare_roles = !self.is_from_rows && !other.is_from_rows;
+        let peers = |parsed: &Found| {
+            let identity = |peer: &Peer| (peer.store, peer.id, compare_roles.then_some(peer.role));
+            parsed.region.peers.iter().map(identity).collect::<BTreeSet<_>>()
         };
-        members(self) != members(other)
+        peers(self) != peers(other)
     }
 }
 
-/// What contradicts each other in all that was found.
+/// The contradictions between the descriptions of Regions.
 #[derive(Default)]
 pub(super) struct Contradictions {
-    /// The Regions that are described in two ways at once.
+    /// The Regions that have different peers in two descriptions of the same epoch.
     pub(super) regions: Vec<RegionId>,
-    /// How many Regions have changed between two files of PD, the older one first.
+    /// How many Regions have changed between two files of PD, by the files' indexes, older first.
     pub(super) changed: BTreeMap<[u32; 2], usize>,
 }
 
 /// Gives the Regions from `tikv_region_peers` their keys from `tikv_region_status`.
-pub(super) fn join(found: &mut [Found], ranges: &BTreeMap<RegionId, Range>) {
-    for found in found.iter_mut().filter(|found| found.is_from_rows) {
-        if let Some(Range { epoch, start, end }) = ranges.get(&found.region.id) {
-            let region = &mut found.region;
-            (region.epoch, region.start, region.end) = (*epoch, start.clone(), end.clone());
-            found.detail = Detail::Range;
+pub(super) fn join(regions: &mut [Found], ranges: &BTreeMap<RegionId, Range>) {
+    for parsed in regions.iter_mut().filter(|parsed| parsed.is_from_rows) {
+        if let Some(Range { epoch, start, end }) = ranges.get(&parsed.region.id) {
+            parsed.region.epoch = *epoch;
+            parsed.region.start = start.clone();
+            parsed.region.end = end.clone();
+            parsed.detail = Detail::Range;
         }
     }
 }
 
-/// Keeps what is known best of each Region: the newest epoch, then PD's description.
-pub(super) fn keep_newest(found: &mut Vec<Found>, unheard: &BTreeSet<StoreId>) -> Contradictions {
-    let rank = |it: &Found| {
-        (it.detail, it.region.epoch, !it.is_masked, it.file_of_pd.is_some(), it.has_roles)
-    };
-    // The content breaks ties, not the order of the files. No leader is the worse case. An election
-    // leaves the epoch as it is, so a leader on a silent store is the older of two.
-    let content = |it: &Found| {
-        let Region { start, end, peers, .. } = it.region.clone();
-        let leader = it.leader.and_then(|leader| it.region.peer(leader));
-        let leader = Reverse((leader.is_some_and(|it| unheard.contains(&it.store)), it.leader));
-        (it.has_marks, leader, peers.len(), peers, start, end, !it.is_from_rows)
-    };
-    found.sort_unstable_by(|a, b| {
-        let by_id = a.region.id.cmp(&b.region.id);
-        by_id.then_with(|| rank(a).cmp(&rank(b))).then_with(|| content(a).cmp(&content(b)))
-    });
+/// Keeps only the best description of each Region, and returns the contradictions among them.
+/// `silent_stores` are the stores that PD does not hear from.
+pub(super) fn keep_newest(
+    regions: &mut Vec<Found>,
+    silent_stores: &BTreeSet<StoreId>,
+) -> Contradictions {
+    sort_best_last(regions, silent_stores);
+
     let mut contradictions = Contradictions::default();
-    found.dedup_by(|newer, older| {
-        let is_same = newer.region.id == older.region.id;
-        if is_same {
-            let is_as_new =
-                newer.detail == older.detail && newer.region.epoch == older.region.epoch;
-            if is_as_new && newer.differs_from(older) {
-                contradictions.regions.push(newer.region.id);
-            }
-            if let (Some(before), Some(after)) = (older.file_of_pd, newer.file_of_pd)
-                && before != after
-                && older.region.epoch < newer.region.epoch
-            {
-                *contradictions.changed.entry([before, after]).or_default() += 1;
-            }
-            // tikv-ctl prints no marks. At equal epochs, the order of the files must not erase any.
-            if newer.file_of_pd.is_none() || is_as_new {
-                newer.inherit(older);
-            }
-            std::mem::swap(newer, older);
+    regions.dedup_by(|newer, older| {
+        if newer.region.id != older.region.id {
+            return false;
         }
-        is_same
+        let is_same_version =
+            newer.detail == older.detail && newer.region.epoch == older.region.epoch;
+        if is_same_version && newer.differs_from(older) {
+            contradictions.regions.push(newer.region.id);
+        }
+        if let (Some(older_file), Some(newer_file)) = (older.file_of_pd, newer.file_of_pd)
+            && older_file != newer_file
+            && older.region.epoch < newer.region.epoch
+        {
+            *contradictions.changed.entry([older_file, newer_file]).or_default() += 1;
+        }
+
+        // tikv-ctl prints no peer status. At equal epochs, no file may erase that of another.
+        if newer.file_of_pd.is_none() || is_same_version {
+            newer.inherit(older);
+        }
+        // `dedup_by` keeps the first of the two.
+        std::mem::swap(newer, older);
+        true
     });
     contradictions.regions.dedup();
     contradictions
 }
 
-/// Puts Regions in the order of their keys. Of those that overlap, the ones with the newest epochs
-/// are left; the others are returned. PD: `buildUpFromReports`, `CheckAndPutRegion`.
-pub(super) fn without_overlaps(found: &mut Vec<Found>) -> Vec<RegionId> {
-    found.sort_unstable_by(|Found { region: a, .. }, Found { region: b, .. }| {
+/// Sorts descriptions by Region ID, with the best of each Region last: the most detailed, then the
+/// newest epoch, then an unmasked one, then PD's.
+fn sort_best_last(regions: &mut [Found], silent_stores: &BTreeSet<StoreId>) {
+    let rank = |parsed: &Found| {
+        let is_from_pd = parsed.file_of_pd.is_some();
+        (parsed.detail, parsed.region.epoch, !parsed.is_masked, is_from_pd, parsed.has_roles)
+    };
+    // The content breaks ties, so that the order of the files does not. No leader is the worse
+    // case, and wins. An election leaves the epoch as it is, so a leader on a silent store is the
+    // older of two.
+    let content = |parsed: &Found| {
+        let Region { start, end, peers, .. } = parsed.region.clone();
+        let leader = parsed.leader.and_then(|leader| parsed.region.peer(leader));
+        let is_leader_silent = leader.is_some_and(|peer| silent_stores.contains(&peer.store));
+        let leader_rank = Reverse((is_leader_silent, parsed.leader));
+        (parsed.has_marks, leader_rank, peers.len(), peers, start, end, !parsed.is_from_rows)
+    };
+    regions.sort_unstable_by(|a, b| {
+        let by_id = a.region.id.cmp(&b.region.id);
+        by_id.then_with(|| rank(a).cmp(&rank(b))).then_with(|| content(a).cmp(&content(b)))
+    });
+}
+
+/// Sorts Regions by key, and removes those that overlap one with a newer epoch. Returns the IDs of
+/// the removed ones. PD: `buildUpFromReports`, `CheckAndPutRegion`.
+pub(super) fn without_overlaps(regions: &mut Vec<Found>) -> Vec<RegionId> {
+    regions.sort_unstable_by(|Found { region: a, .. }, Found { region: b, .. }| {
         (&a.start, a.id).cmp(&(&b.start, b.id))
     });
-    if found.is_sorted_by(|a, b| !a.region.overlaps(&b.region)) {
+    let has_overlap = regions.windows(2).any(|pair| pair[0].region.overlaps(&pair[1].region));
+    if !has_overlap {
         return Vec::new();
     }
-    found.sort_unstable_by_key(|found| (Reverse(found.region.epoch), found.region.id));
-    let (mut kept, mut outdated) = (BTreeMap::<Key, Found>::new(), Vec::new());
-    for found in found.drain(..) {
-        let region = &found.region;
-        let before = kept.range(..=&region.start).next_back();
-        let after = kept.range(&region.start..).next();
-        match before.into_iter().chain(after).any(|(_, other)| other.region.overlaps(region)) {
-            true => outdated.push(region.id),
-            false => drop(kept.insert(region.start.clone(), found)),
+
+    // Accept the Regions newest first, unless a neighbour that was already accepted overlaps.
+    regions.sort_unstable_by_key(|parsed| (Reverse(parsed.region.epoch), parsed.region.id));
+    let mut accepted: BTreeMap<Key, Found> = BTreeMap::new();
+    let mut outdated = Vec::new();
+    for parsed in regions.drain(..) {
+        let region = &parsed.region;
+        let before = accepted.range(..=&region.start).next_back();
+        let after = accepted.range(&region.start..).next();
+        if before.into_iter().chain(after).any(|(_, other)| other.region.overlaps(region)) {
+            outdated.push(region.id);
+        } else {
+            accepted.insert(region.start.clone(), parsed);
         }
     }
-    found.extend(kept.into_values());
+    regions.extend(accepted.into_values());
     outdated
 }
 
-/// Copies of the Regions, whose keys and members lie in memory in this order. PD lists Regions in
-/// no order, so each later pass over the originals would miss the processor's cache at every one.
-pub(super) fn packed(found: &[Found]) -> Vec<Region> {
-    let copy = |key: &Key| Key::new(key.bytes());
-    let mut end = Key::default();
-    let pack = |Found { region, .. }: &Found| {
-        let start = if region.start == end { end.clone() } else { copy(&region.start) };
-        end = copy(&region.end);
-        Region { start, end: end.clone(), ..region.clone() }
+/// Copies the Regions, so that their keys and peers lie in memory in this order. PD lists Regions
+/// in no order, so each later pass over the originals would miss the CPU cache at every Region.
+pub(super) fn packed(regions: &[Found]) -> Vec<Region> {
+    // Cloning a key shares its bytes, which neighbouring Regions do for their common boundary.
+    let reallocate = |key: &Key| Key::new(key.bytes());
+    let mut last_end = Key::default();
+    let copy_region = |Found { region, .. }: &Found| {
+        let start =
+            if region.start == last_end { last_end.clone() } else { reallocate(&region.start) };
+        last_end = reallocate(&region.end);
+        Region { start, end: last_end.clone(), ..region.clone() }
     };
-    found.iter().map(pack).collect()
+    regions.iter().map(copy_region).collect()
 }
 
-/// How many ranges of keys belong to none of the Regions.
+/// How many key ranges belong to none of the Regions, which must be sorted by key.
 pub(super) fn gaps(regions: &[Region]) -> usize {
     let is_gap = |pair: &&[Region]| pair[0].end != pair[1].start;
-    let begins = regions.first().is_some_and(|region| !region.start.is_empty());
-    let ends = regions.last().is_some_and(|region| !region.end.is_empty());
-    regions.windows(2).filter(is_gap).count() + usize::from(begins) + usize::from(ends)
+    let has_gap_before = regions.first().is_some_and(|region| !region.start.is_empty());
+    let has_gap_after = regions.last().is_some_and(|region| !region.end.is_empty());
+    regions.windows(2).filter(is_gap).count()
+        + usize::from(has_gap_before)
+        + usize::from(has_gap_after)
 }

@@ -10,14 +10,15 @@ use crate::Snapshot;
 /// The rules of all files so far.
 #[derive(Default)]
 pub(super) struct FoundRules {
-    /// By their groups' IDs and their own.
+    /// By group ID and rule ID.
     rules: BTreeMap<(String, String), Rule>,
     /// The index of each group, and whether it overrides the groups before it.
     groups: BTreeMap<String, (u64, bool)>,
 }
 
 impl FoundRules {
-    /// Of two rules with one name, the one with more replicas is kept, in any order of the files.
+    /// Of two rules with one name, keeps the one with more replicas. Their content breaks a tie,
+    /// so that the order of the files does not.
     pub(super) fn add(&mut self, rule: Rule) {
         let rank = |rule: &Rule| (rule.count, format!("{rule:?}"));
         let name = (rule.group.id.clone(), rule.id.clone());
@@ -30,6 +31,7 @@ impl FoundRules {
         super::keep_max(&mut self.groups, group.id, (group.index, group.overrides));
     }
 
+    /// Moves the rules into the snapshot, each with the settings of its group.
     pub(super) fn finish(self, snapshot: &mut Snapshot) {
         snapshot.rules = self.rules.into_values().collect();
         for rule in &mut snapshot.rules {
@@ -40,8 +42,8 @@ impl FoundRules {
     }
 }
 
-/// `placement-rules show` omits the groups' settings. TiDB gives its own groups fixed ones: a
-/// table's placement policy replaces PD's default rule, and does not add to it.
+/// A group's index and override flag where they were not given, as by `placement-rules show`. TiDB
+/// gives its own groups fixed ones: a table's placement policy replaces PD's default rule.
 fn as_tidb_sets(group: &str) -> (u64, bool) {
     match group.strip_prefix("TiDB_DDL_") {
         Some(table) if table.parse::<u64>().is_ok() => (40, true),
@@ -52,17 +54,18 @@ fn as_tidb_sets(group: &str) -> (u64, bool) {
 
 /// Whether each key has a rule with voters. PD refuses any set of rules where one has none.
 pub(super) fn cover_all_keys(rules: &[Rule]) -> bool {
-    let mut voting: Vec<&Rule> = rules.iter().filter(|it| it.role != RuleRole::Learner).collect();
+    let mut voting: Vec<&Rule> =
+        rules.iter().filter(|rule| rule.role != RuleRole::Learner).collect();
     voting.sort_by_key(|rule| &rule.start);
-    let mut covered = &Key::default();
+    let mut covered_until = &Key::default();
     for rule in voting {
-        if *covered < rule.start {
+        if rule.start > *covered_until {
             return false;
         }
         if rule.end.is_empty() {
             return true;
         }
-        covered = covered.max(&rule.end);
+        covered_until = covered_until.max(&rule.end);
     }
     false
 }

@@ -1,4 +1,5 @@
-//! PD's configuration, schedulers and operators.
+//! Parses and merges PD's configuration, schedulers and operators. An *evicted* store is one that
+//! the evict-leader scheduler keeps leaders off.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,7 +13,10 @@ use crate::{Config, Snapshot};
 
 const EVICT_LEADER: &str = "evict-leader-scheduler";
 
-/// The settings of all files so far.
+/// How many different configurations are kept.
+const MAX_CONFIGS: usize = 100;
+
+/// The settings of all files so far. `None` means that no file gave the list.
 #[derive(Default)]
 pub(super) struct Settings {
     configs: Vec<Config>,
@@ -21,7 +25,7 @@ pub(super) struct Settings {
     operators: Option<BTreeMap<u64, String>>,
 }
 
-/// The same of one snapshot. Masked files have these field names.
+/// The settings from one answer, or of one snapshot. Masked files store these field names.
 #[derive(Default, Serialize, Deserialize)]
 pub(crate) struct Stated {
     config: Config,
@@ -32,20 +36,22 @@ pub(crate) struct Stated {
 
 impl Stated {
     pub(crate) fn of(snapshot: &Snapshot) -> Stated {
-        let operator = |(region, name): (&RegionId, &String)| (region.0, name.clone());
+        let operator = |(RegionId(id), name): (&RegionId, &String)| (*id, name.clone());
+        let evicted = snapshot.evicted.as_ref();
+        let operators = snapshot.operators.as_ref();
         Stated {
             config: snapshot.config.clone(),
             schedulers: snapshot.schedulers.clone(),
-            evicted: snapshot.evicted.as_ref().map(|ids| ids.iter().map(|id| id.0).collect()),
-            operators: snapshot.operators.as_ref().map(|all| all.iter().map(operator).collect()),
+            evicted: evicted.map(|stores| stores.iter().map(|StoreId(id)| *id).collect()),
+            operators: operators.map(|by_region| by_region.iter().map(operator).collect()),
         }
     }
 }
 
 impl Settings {
-    /// Lists of several files are joined, so that no file hides what another one shows.
+    /// Adds the settings from one answer. Lists are joined, so that no file hides another's entry.
     pub(super) fn add(&mut self, Stated { config, schedulers, evicted, operators }: Stated) {
-        if !self.configs.contains(&config) && self.configs.len() < 100 {
+        if !self.configs.contains(&config) && self.configs.len() < MAX_CONFIGS {
             self.configs.push(config);
         }
         if let Some(names) = schedulers {
@@ -55,48 +61,66 @@ impl Settings {
             self.evicted.get_or_insert_default().extend(stores);
         }
         if let Some(operators) = operators {
-            let all = self.operators.get_or_insert_default();
-            operators.into_iter().for_each(|(region, name)| super::keep_max(all, region, name));
+            let merged = self.operators.get_or_insert_default();
+            for (region, name) in operators {
+                super::keep_max(merged, region, name);
+            }
         }
     }
 
-    /// Where files differ, the lower limit and the halt count. Other settings become unknown.
+    /// Moves the settings into the snapshot.
     pub(super) fn finish(self, snapshot: &mut Snapshot) {
-        fn agreed<T: PartialEq>(mut values: impl Iterator<Item = T>) -> Option<T> {
-            values.next().filter(|first| values.all(|value| value == *first))
-        }
-        let all = || self.configs.iter();
-        snapshot.config = Config {
-            max_replicas: agreed(all().filter_map(|it| it.max_replicas)),
-            location_labels: agreed(all().filter_map(|it| it.location_labels.clone())),
-            isolation_level: agreed(all().filter_map(|it| it.isolation_level.clone())),
-            has_placement_rules: agreed(all().filter_map(|it| it.has_placement_rules)),
-            leader_schedule_limit: all().filter_map(|it| it.leader_schedule_limit).min(),
-            region_schedule_limit: all().filter_map(|it| it.region_schedule_limit).min(),
-            replica_schedule_limit: all().filter_map(|it| it.replica_schedule_limit).min(),
-            low_space_ratio: agreed(all().filter_map(|it| it.low_space_ratio)),
-            max_store_down_ms: agreed(all().filter_map(|it| it.max_store_down_ms)),
-            is_halted: all().filter_map(|it| it.is_halted).max(),
-            is_dr_auto_sync: all().filter_map(|it| it.is_dr_auto_sync).max(),
-        };
-        let evicts = |names: &BTreeSet<String>| names.iter().any(|it| it.starts_with(EVICT_LEADER));
-        let evicted = match self.schedulers.as_ref().map(evicts) {
+        snapshot.config = merge_configs(&self.configs);
+
+        let has_evict_leader =
+            |names: &BTreeSet<String>| names.iter().any(|name| name.starts_with(EVICT_LEADER));
+        let evicted = match self.schedulers.as_ref().map(has_evict_leader) {
+            // Without the scheduler, it is known that no further store is evicted.
             Some(false) => Some(self.evicted.unwrap_or_default()),
-            // The scheduler ends with its last store, so an empty list is of another moment.
+            // PD removes the scheduler with its last store, so an empty list is from another time.
             Some(true) => self.evicted.filter(|stores| !stores.is_empty()),
             None => self.evicted,
         };
         snapshot.evicted = evicted.map(|ids| ids.into_iter().map(StoreId).collect());
         snapshot.schedulers = self.schedulers;
-        let by_region = |all: BTreeMap<u64, _>| all.into_iter().map(|(id, it)| (RegionId(id), it));
-        snapshot.operators = self.operators.map(|all| by_region(all).collect());
+        snapshot.operators = self.operators.map(|operators| {
+            operators.into_iter().map(|(region, name)| (RegionId(region), name)).collect()
+        });
     }
 }
 
-/// What an outermost JSON value states, if it is one of these answers.
+/// Merges the configurations of several files. Where they differ, the lowest limit counts, and a
+/// halt or DR Auto-Sync in any of them. Other settings become unknown.
+fn merge_configs(configs: &[Config]) -> Config {
+    let all = || configs.iter();
+    Config {
+        max_replicas: unanimous(all().filter_map(|config| config.max_replicas)),
+        location_labels: unanimous(all().filter_map(|config| config.location_labels.clone())),
+        isolation_level: unanimous(all().filter_map(|config| config.isolation_level.clone())),
+        has_placement_rules: unanimous(all().filter_map(|config| config.has_placement_rules)),
+        leader_schedule_limit: all().filter_map(|config| config.leader_schedule_limit).min(),
+        region_schedule_limit: all().filter_map(|config| config.region_schedule_limit).min(),
+        replica_schedule_limit: all().filter_map(|config| config.replica_schedule_limit).min(),
+        low_space_ratio: unanimous(all().filter_map(|config| config.low_space_ratio)),
+        max_store_down_ms: unanimous(all().filter_map(|config| config.max_store_down_ms)),
+        is_halted: all().filter_map(|config| config.is_halted).max(),
+        is_dr_auto_sync: all().filter_map(|config| config.is_dr_auto_sync).max(),
+    }
+}
+
+/// The common value, if there is at least one value and all are equal.
+fn unanimous<T: PartialEq>(mut values: impl Iterator<Item = T>) -> Option<T> {
+    let first = values.next()?;
+    values.all(|value| value == first).then_some(first)
+}
+
+/// Parses a top-level JSON value as an answer about the configuration, schedulers or operators.
+/// `None` if it is none of these.
 pub(super) fn stated(value: Value<'_>, origin: &Origin) -> Option<Stated> {
-    let (config, evicted) = (config(value), evicted(value, origin));
-    let (schedulers, operators) = (schedulers(value, origin), operators(value, origin));
+    let config = config(value);
+    let evicted = evicted(value, origin);
+    let schedulers = schedulers(value, origin);
+    let operators = operators(value, origin);
     let is_empty = config == Config::default()
         && evicted.is_none()
         && schedulers.is_none()
@@ -104,94 +128,123 @@ pub(super) fn stated(value: Value<'_>, origin: &Origin) -> Option<Stated> {
     (!is_empty).then_some(Stated { config, schedulers, evicted, operators })
 }
 
-/// PD's answer to `scheduler config evict-leader-scheduler` where there is none.
+/// Recognises PD's answer to `scheduler config evict-leader-scheduler` if there is no such
+/// scheduler, which means that no store is evicted.
 pub(super) fn without_evict_leader(line: &str, origin: &Origin) -> Option<Stated> {
     let line = line.trim().trim_start_matches("[404] ");
-    let is_other = origin.command_has(&["scheduler"]) && !origin.command_has(&[EVICT_LEADER]);
-    (line == "scheduler not found" && !is_other)
+    let is_other_scheduler =
+        origin.command_has(&["scheduler"]) && !origin.command_has(&[EVICT_LEADER]);
+    (line == "scheduler not found" && !is_other_scheduler)
         .then(|| Stated { evicted: Some(BTreeSet::new()), ..Stated::default() })
 }
 
-/// `config show`, also with `all`, `schedule` or `replication`, and the same from the HTTP API.
+/// Parses `config show`, also with `all`, `schedule` or `replication`, or the same from the HTTP
+/// API. Settings that the value lacks stay `None`.
 fn config(value: Value<'_>) -> Config {
+    // The answer about one section has its settings at the top level.
     let [schedule, replication] =
         ["schedule", "replication"].map(|name| value.get(name).unwrap_or(value));
     let text = |section: Value<'_>, name| section.get(name)?.string();
     let number = |section: Value<'_>, name| section.get(name)?.number();
-    let labels = |list: Value<'_>| {
-        let joined = list.string().map(|text| text.split(',').map(str::to_owned).collect());
-        let listed = || list.children().map(Value::string).collect::<Option<Vec<_>>>();
-        let labels = joined.or_else(listed).filter(|_| list.is_whole())?;
-        Some(labels.into_iter().filter(|label| !label.is_empty()).collect())
-    };
-    // The omission of `halt-scheduling` counts only in PD's own, uncut section.
-    let is_whole = schedule.is_whole()
+
+    // PD omits `halt-scheduling` if it is off, which counts only in PD's own, uncut section.
+    let is_schedule_complete = schedule.is_whole()
         && schedule.has_beginning()
         && ["max-snapshot-count", "max-store-down-time"]
             .iter()
-            .all(|it| schedule.get(it).is_some());
-    // The whole configuration has a section of the same name as the setting.
-    let mode = value.get("replication-mode").map(|it| it.get("replication-mode").unwrap_or(it));
+            .all(|name| schedule.get(name).is_some());
+    // The whole configuration has this setting in a section of the same name.
+    let mode = value
+        .get("replication-mode")
+        .map(|section| section.get("replication-mode").unwrap_or(section));
+
     Config {
         is_dr_auto_sync: mode.and_then(Value::string).map(|mode| mode == "dr-auto-sync"),
-        max_replicas: number(replication, "max-replicas").filter(|count| *count <= 64),
-        location_labels: replication.get("location-labels").and_then(labels),
+        max_replicas: number(replication, "max-replicas")
+            .filter(|count| *count <= super::pd::MEMBERS as u64),
+        location_labels: replication.get("location-labels").and_then(parse_location_labels),
         isolation_level: text(replication, "isolation-level"),
         has_placement_rules: text(replication, "enable-placement-rules")
-            .and_then(|it| it.parse().ok()),
+            .and_then(|flag| flag.parse().ok()),
         leader_schedule_limit: number(schedule, "leader-schedule-limit"),
         region_schedule_limit: number(schedule, "region-schedule-limit"),
         replica_schedule_limit: number(schedule, "replica-schedule-limit"),
         low_space_ratio: text(schedule, "low-space-ratio")
             .and_then(|ratio| units::scaled(&ratio, 1_000))
             .filter(|ratio| *ratio <= 1_000),
-        max_store_down_ms: text(schedule, "max-store-down-time").and_then(|it| units::millis(&it)),
+        max_store_down_ms: text(schedule, "max-store-down-time")
+            .and_then(|duration| units::millis(&duration)),
         is_halted: match text(schedule, "halt-scheduling") {
             Some(text) => text.parse().ok(),
-            None => is_whole.then_some(false),
+            None => is_schedule_complete.then_some(false),
         },
     }
 }
 
-/// The grant-leader scheduler has the same field, but no `batch`.
+/// Parses `location-labels`, which is either a list or one string with commas.
+fn parse_location_labels(value: Value<'_>) -> Option<Vec<String>> {
+    if !value.is_whole() {
+        return None;
+    }
+    let mut labels: Vec<String> = match value.string() {
+        Some(text) => text.split(',').map(str::to_owned).collect(),
+        None => value.children().map(Value::string).collect::<Option<_>>()?,
+    };
+    labels.retain(|label| !label.is_empty());
+    Some(labels)
+}
+
+/// Parses the store IDs in the configuration of the evict-leader scheduler.
 fn evicted(value: Value<'_>, origin: &Origin) -> Option<BTreeSet<u64>> {
-    let ranges =
-        value.get("store-id-ranges").filter(|it| it.is_whole() && !origin.says("grant"))?;
+    let ranges = value.get("store-id-ranges")?;
+    // The grant-leader scheduler has the same field.
+    if !ranges.is_whole() || origin.says("grant") {
+        return None;
+    }
     ranges.children().map(|store| str::from_utf8(store.name()).ok()?.parse().ok()).collect()
 }
 
-/// The texts of an uncut list. Go prints an empty one as `null`.
+/// The strings of a list from which nothing was cut or consumed. Go prints an empty one as `null`.
 fn texts(value: Value<'_>) -> Option<Vec<String>> {
-    let is_list = value.is_array() && value.is_whole() && value.taken() == 0;
-    let text = |child: Value<'_>| child.string().filter(|_| child.is_whole());
-    (is_list || value.text() == Some(b"null")).then(|| value.children().map(text).collect())?
+    let is_complete_list = value.is_array() && value.is_whole() && value.taken() == 0;
+    if !is_complete_list && value.text() != Some(b"null") {
+        return None;
+    }
+    value.children().map(|child| if child.is_whole() { child.string() } else { None }).collect()
 }
 
-/// `scheduler show`. A list of the paused ones looks the same, so a list without its command counts
-/// only if it has both balancing schedulers, or evict-leader.
+/// Parses `scheduler show`. A list of the paused schedulers looks the same, so a list without its
+/// command counts only if it has both balancing schedulers, or evict-leader.
 fn schedulers(value: Value<'_>, origin: &Origin) -> Option<BTreeSet<String>> {
     let names: BTreeSet<String> = texts(value)?.into_iter().collect();
-    let is_name = |name: &String| {
+    let is_scheduler_name = |name: &String| {
         !name.contains(' ') && (name.contains("-scheduler") || name.starts_with("scatter-range"))
     };
-    let is_named = origin.says("scheduler") && !origin.says("evict") && !origin.says("config");
-    let is_usual = names.contains(EVICT_LEADER)
+    let is_asked_for = origin.says("scheduler") && !origin.says("evict") && !origin.says("config");
+    let looks_unfiltered = names.contains(EVICT_LEADER)
         || ["balance-leader-scheduler", "balance-region-scheduler"]
             .iter()
-            .all(|it| names.contains(*it));
+            .all(|name| names.contains(*name));
     let is_filtered = ["status", "paused", "disabled"].iter().any(|word| origin.says(word));
-    (names.iter().all(is_name) && (is_named || is_usual) && !is_filtered).then_some(names)
+    (names.iter().all(is_scheduler_name) && (is_asked_for || looks_unfiltered) && !is_filtered)
+        .then_some(names)
 }
 
-/// `operator show`. PD: `Operator.String`.
+/// Parses `operator show` into the name of each Region's operator. `None` for a list of only one
+/// kind of operator, and for an empty list that may answer another command.
 fn operators(value: Value<'_>, origin: &Origin) -> Option<BTreeMap<u64, String>> {
-    let operator = |text: &String| {
+    // An entry is `NAME ... (kind:KINDS, region:ID(...`. PD: `Operator.String`.
+    let region_and_name = |text: &String| {
         let (name, rest) = text.trim_start_matches('"').split_once(' ')?;
-        let (region, _) = rest.split_once("(kind:")?.1.split_once(" region:")?.1.split_once('(')?;
+        let (_, rest) = rest.split_once("(kind:")?;
+        let (_, rest) = rest.split_once(" region:")?;
+        let (region, _) = rest.split_once('(')?;
         Some((region.parse().ok()?, name.to_owned()))
     };
-    let operators: BTreeMap<_, _> = texts(value)?.iter().map(operator).collect::<Option<_>>()?;
+    let operators: BTreeMap<_, _> =
+        texts(value)?.iter().map(region_and_name).collect::<Option<_>>()?;
+
     let is_filtered = origin.command_has(&["show admin", "show leader", "show region", "kind="]);
-    let is_meant = !operators.is_empty() || origin.says("operator");
-    (is_meant && !is_filtered).then_some(operators)
+    let is_operator_list = !operators.is_empty() || origin.says("operator");
+    (is_operator_list && !is_filtered).then_some(operators)
 }

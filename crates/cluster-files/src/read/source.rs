@@ -1,29 +1,30 @@
-//! The bytes of one file or paste, a buffer at a time.
+//! A buffered byte reader with lookahead and line numbers, which all parsers of one file share.
 
 use std::io::{self, Read};
 
-/// How much of a line [`Source::rest_of_line`] shows: enough to tell what the line is.
+/// How far ahead the `peek_` methods look: enough to classify a line.
 const HEAD: usize = 1 << 10;
 /// The longest row of a table.
 const LINE: usize = 1 << 16;
+const BUFFER_BYTES: usize = 1 << 16;
 
-/// The bytes of one input, read once from the front; never more than a buffer of them is held.
+/// Reads one input from front to back, and never holds more than one buffer of it.
 pub(super) struct Source<'a> {
     input: &'a mut dyn Read,
     buffer: Vec<u8>,
-    /// The next byte, and the end of what was read into the buffer.
+    /// The unread part of the buffer is `position..end`.
     at: usize,
     end: usize,
     line: u64,
-    /// Whether only blanks have been read of the present line.
+    /// Whether only whitespace has been read of the current line.
     fresh: bool,
-    /// What ended the input early.
+    /// The error that ended the input early.
     error: Option<io::Error>,
 }
 
 impl Source<'_> {
     pub(super) fn new(input: &mut dyn Read) -> Source<'_> {
-        let buffer = vec![0; 1 << 16];
+        let buffer = vec![0; BUFFER_BYTES];
         Source { input, buffer, at: 0, end: 0, line: 1, fresh: true, error: None }
     }
 
@@ -32,12 +33,12 @@ impl Source<'_> {
         self.line
     }
 
-    /// Whether only blanks have been read of this line.
+    /// Whether only whitespace has been read of the current line.
     pub(super) fn is_at_line_start(&self) -> bool {
         self.fresh
     }
 
-    /// What ended the input early, if anything did.
+    /// Returns the error that ended the input early, if there was one.
     pub(super) fn finish(self) -> io::Result<()> {
         self.error.map_or(Ok(()), Err)
     }
@@ -51,7 +52,7 @@ impl Source<'_> {
         Some(self.buffer[self.at])
     }
 
-    /// Passes over the byte that [`Source::peek`] showed.
+    /// Consumes the byte that [`Source::peek`] returned, and keeps track of lines.
     #[inline]
     pub(super) fn skip(&mut self) {
         match self.buffer[self.at] {
@@ -65,7 +66,8 @@ impl Source<'_> {
         self.at += 1;
     }
 
-    /// Passes over bytes of this line while they are as asked, and hands them out in pieces.
+    /// Consumes bytes of the current line while `is_wanted` holds. They are passed to `take` in
+    /// pieces, as they may span several buffers.
     #[inline]
     pub(super) fn take_while(
         &mut self,
@@ -74,26 +76,27 @@ impl Source<'_> {
     ) {
         while self.peek().is_some() {
             let rest = &self.buffer[self.at..self.end];
-            let is_other = |byte: &u8| *byte == b'\n' || !is_wanted(*byte);
-            let length = rest.iter().position(is_other).unwrap_or(rest.len());
+            let is_stop = |byte: &u8| *byte == b'\n' || !is_wanted(*byte);
+            let length = rest.iter().position(is_stop).unwrap_or(rest.len());
             take(&rest[..length]);
             self.fresh = self.fresh && length == 0;
             self.at += length;
+            // Go on with the next buffer only if this one was used up.
             if self.at < self.end {
                 return;
             }
         }
     }
 
-    /// The rest of the present line, or its first kilobyte; nothing is passed over.
+    /// The rest of the current line, up to a kilobyte, without consuming it.
     pub(super) fn rest_of_line(&mut self) -> &[u8] {
         while self.end - self.at < HEAD && !self.buffer[self.at..self.end].contains(&b'\n') {
             if !self.refill() {
                 break;
             }
         }
-        let seen = &self.buffer[self.at..self.end.min(self.at + HEAD)];
-        seen.split(|byte| *byte == b'\n').next().unwrap_or_default()
+        let ahead = &self.buffer[self.at..self.end.min(self.at + HEAD)];
+        ahead.split(|byte| *byte == b'\n').next().unwrap_or_default()
     }
 
     /// Whether the input ends in this line, without a line break. A long line is not examined.
@@ -102,20 +105,20 @@ impl Source<'_> {
         length < HEAD && self.at + length == self.end
     }
 
-    /// The beginning of the next line, if the present one ends here; nothing is passed over.
+    /// The beginning of the next line, as far as the lookahead reaches, without consuming anything.
     pub(super) fn next_line(&mut self) -> &[u8] {
         while self.end - self.at < HEAD && self.refill() {}
-        let seen = &self.buffer[self.at..self.end.min(self.at + HEAD)];
-        seen.split(|byte| *byte == b'\n').nth(1).unwrap_or_default()
+        let ahead = &self.buffer[self.at..self.end.min(self.at + HEAD)];
+        ahead.split(|byte| *byte == b'\n').nth(1).unwrap_or_default()
     }
 
-    /// Whether this comes next.
+    /// Whether the unread input begins with `text`.
     pub(super) fn is_next(&mut self, text: &[u8]) -> bool {
         while self.end - self.at < text.len() && self.refill() {}
         self.buffer[self.at..self.end].starts_with(text)
     }
 
-    /// Passes over the rest of the line, its end included.
+    /// Consumes the rest of the line, including its line break.
     pub(super) fn skip_line(&mut self) {
         self.take_while(|_| true, |_| {});
         if self.peek().is_some() {
@@ -123,32 +126,37 @@ impl Source<'_> {
         }
     }
 
-    /// Passes over a code that colours a terminal's text, if one is next.
+    /// Skips an ANSI colour code, if one is next. Returns whether there was one.
     pub(super) fn skip_colour(&mut self) -> bool {
-        let is_next = self.peek() == Some(b'\x1B');
-        if is_next {
-            let was_fresh = self.fresh;
-            self.take_while(|byte| !byte.is_ascii_alphabetic(), |_| {});
-            if self.peek().is_some_and(|byte| byte != b'\n') {
-                self.skip();
-            }
-            self.fresh = was_fresh;
+        if self.peek() != Some(b'\x1B') {
+            return false;
         }
-        is_next
+
+        // The code ends with a letter. It is invisible, so it does not count as text in the line.
+        let was_at_line_start = self.fresh;
+        self.take_while(|byte| !byte.is_ascii_alphabetic(), |_| {});
+        if self.peek().is_some_and(|byte| byte != b'\n') {
+            self.skip();
+        }
+        self.fresh = was_at_line_start;
+        true
     }
 
-    /// Takes the rest of the line as text; of one that is longer than any row, the beginning.
+    /// Consumes the rest of the line and returns it, truncated if it is longer than any table row.
     pub(super) fn take_line(&mut self) -> String {
         let mut line = Vec::new();
         self.take_while(|_| true, |part| line.extend(&part[..part.len().min(LINE - line.len())]));
         self.skip_line();
-        String::from_utf8(line).unwrap_or_else(|it| String::from_utf8_lossy(it.as_bytes()).into())
+        String::from_utf8(line)
+            .unwrap_or_else(|error| String::from_utf8_lossy(error.as_bytes()).into())
     }
 
-    /// Reads more behind what is left in the buffer; whether there was more.
+    /// Moves the unread bytes to the front of the buffer, and reads more behind them. Returns
+    /// false at the end of the input, or after an error.
     fn refill(&mut self) -> bool {
         self.buffer.copy_within(self.at..self.end, 0);
-        (self.at, self.end) = (0, self.end - self.at);
+        self.end -= self.at;
+        self.at = 0;
         while self.error.is_none() {
             match self.input.read(&mut self.buffer[self.end..]) {
                 Ok(length) => {

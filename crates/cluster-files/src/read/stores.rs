@@ -1,4 +1,5 @@
-//! Merges the descriptions of stores, and marks what they leave open.
+//! Merges the descriptions of stores from pd-ctl, SQL and `tiup cluster display`, and reports
+//! where they disagree or leave something unknown.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,8 +14,8 @@ use crate::{Problem, Snapshot, Store};
 /// The stores of all files so far.
 #[derive(Default)]
 pub(super) struct FoundStores {
-    /// Each with its heartbeat from SQL, which has no time zone and so is never compared with
-    /// pd-ctl's.
+    /// Each description with its *local* heartbeat time from SQL, which has no time zone and so is
+    /// never compared with pd-ctl's.
     described: Vec<(Store, Option<u64>)>,
     /// Whether an uncut list of PD with a store that is Up was read. Other lists may be those of
     /// `store check`, and the output of SQL or `--jq` does not show whether rows are missing.
@@ -28,33 +29,14 @@ impl FoundStores {
         self.described.push((store, local_heartbeat));
     }
 
-    /// Moves the stores into the snapshot. Of several descriptions, the one with the latest
-    /// heartbeat counts, or with the state that comes later. The others fill its gaps.
+    /// Moves the stores into the snapshot, and reports where the files disagree about them.
     pub(super) fn merge(&mut self, snapshot: &mut Snapshot) {
-        // The text only breaks ties, so that the order of the files does not.
-        self.described.sort_by_cached_key(|(store, local)| {
-            let is_real = !store.meta.address.contains("_OF_STORE_");
-            (store.last_heartbeat, *local, store.status, is_real, format!("{store:?}"))
-        });
-        snapshot.now_ms = self.described.iter().filter_map(|(it, _)| it.last_heartbeat).max();
-        let mut differing = BTreeSet::new();
-        for (mut store, local_heartbeat) in self.described.drain(..) {
-            if snapshot.now_ms.is_none() {
-                store.last_heartbeat = local_heartbeat;
-            }
-            if let Some(older) = snapshot.stores.remove(&store.meta.id) {
-                let states = older.status.zip(store.status);
-                if states.is_some_and(|(a, b)| a != b) || older.meta.address != store.meta.address {
-                    differing.insert(store.meta.id);
-                }
-                inherit(&mut store, older);
-            }
-            snapshot.stores.insert(store.meta.id, store);
-        }
+        let mut differing = self.merge_descriptions(snapshot);
         let conflicting = self.add_nodes(&mut snapshot.stores, &mut differing);
         self.add_other_nodes(snapshot);
-        let removed = self.nodes.iter().filter(|it| it.status == Some(StoreStatus::Tombstone));
+        let removed = self.nodes.iter().filter(|node| node.status == Some(StoreStatus::Tombstone));
         snapshot.tombstone_nodes.extend(removed.map(|node| node.id.clone()));
+
         if !conflicting.is_empty() {
             let stores = conflicting.into_iter().collect();
             snapshot.problems.push(Problem::StatesConflict { stores });
@@ -65,8 +47,38 @@ impl FoundStores {
         }
     }
 
-    /// Adds TiUP's rows. Returns the stores that only one of PD and TiUP takes for alive: the rows
-    /// have no time, so nothing tells which is right by now.
+    /// Puts the newest description of each store into the snapshot: the one with the latest
+    /// heartbeat, or else the later state. Older ones fill its gaps. Returns the stores whose
+    /// descriptions differ in state or address.
+    fn merge_descriptions(&mut self, snapshot: &mut Snapshot) -> BTreeSet<StoreId> {
+        // The debug text only breaks ties, so that the order of the files does not.
+        self.described.sort_by_cached_key(|(store, local_heartbeat)| {
+            let is_masked = store.meta.address.contains("_OF_STORE_");
+            (store.last_heartbeat, *local_heartbeat, store.status, !is_masked, format!("{store:?}"))
+        });
+        snapshot.now_ms = self.described.iter().filter_map(|(store, _)| store.last_heartbeat).max();
+
+        let mut differing = BTreeSet::new();
+        for (mut store, local_heartbeat) in self.described.drain(..) {
+            // SQL's times have no zone, so they are used only if there are no others.
+            if snapshot.now_ms.is_none() {
+                store.last_heartbeat = local_heartbeat;
+            }
+            if let Some(older) = snapshot.stores.remove(&store.meta.id) {
+                let states_differ = older.status.zip(store.status).is_some_and(|(a, b)| a != b);
+                if states_differ || older.meta.address != store.meta.address {
+                    differing.insert(store.meta.id);
+                }
+                inherit(&mut store, older);
+            }
+            snapshot.stores.insert(store.meta.id, store);
+        }
+        differing
+    }
+
+    /// Matches TiUP's rows to stores by address. Returns the stores that only one of PD and TiUP
+    /// takes for alive: the rows have no time, so nothing tells which is right. Stores whose states
+    /// differ in another way are added to `differing`.
     fn add_nodes(
         &self,
         stores: &mut BTreeMap<StoreId, Store>,
@@ -77,17 +89,19 @@ impl FoundStores {
         let is_tombstone = |status| status == Some(StoreStatus::Tombstone);
         for node in &self.nodes {
             // A new store may have the address of a Tombstone.
-            let candidates = stores.values_mut().filter(|it| node.has_address(&it.meta.address));
-            let store = candidates.max_by_key(|it| (!is_tombstone(it.status), it.meta.id));
+            let candidates =
+                stores.values_mut().filter(|store| node.has_address(&store.meta.address));
+            let store = candidates.max_by_key(|store| (!is_tombstone(store.status), store.meta.id));
             let Some(store) = store else { continue };
             store.node = Some(node.id.clone());
             if !store.has_labels {
                 store.meta.engine = node.engine;
             }
+
             let states = store.status.zip(node.status);
             if let Some((Up, Disconnected | Down) | (Disconnected | Down, Up)) = states {
                 conflicting.insert(store.meta.id);
-            } else if states.is_some_and(|(of_pd, shown)| of_pd != shown) {
+            } else if states.is_some_and(|(in_pd, in_tiup)| in_pd != in_tiup) {
                 differing.insert(store.meta.id);
             }
             store.status = store.status.or(node.status);
@@ -95,11 +109,12 @@ impl FoundStores {
         conflicting
     }
 
-    /// Keeps the nodes that are not Up where no store stands for them. TiUP asks PD for their
-    /// states, so these mean nothing while it shows no member of PD as Up.
+    /// Records the TiUP nodes that are not Up and match no store. A complete list of stores makes
+    /// them unnecessary. TiUP asks PD for their states, so these mean nothing if PD is down.
     fn add_other_nodes(&self, snapshot: &mut Snapshot) {
         let members = &snapshot.pd_members;
-        if self.has_whole_list || !members.is_empty() && members.values().all(|is_up| !is_up) {
+        let is_pd_down = !members.is_empty() && members.values().all(|is_up| !is_up);
+        if self.has_whole_list || is_pd_down {
             return snapshot.nodes.clear();
         }
         for node in &self.nodes {
@@ -112,13 +127,14 @@ impl FoundStores {
         }
     }
 
-    /// Marks what is left open in a snapshot that has its stores and Regions.
+    /// Once the snapshot has its Regions, guesses unknown engines from them. If the list of stores
+    /// is partial, adds a store of unknown state for each unlisted one that has a peer.
     pub(super) fn finish(&self, snapshot: &mut Snapshot) {
         snapshot.problems.extend(assume_engines(&mut snapshot.stores, &snapshot.regions));
         let stores = &mut snapshot.stores;
-        let has_up = stores.values().any(|store| store.status == Some(StoreStatus::Up));
-        let is_whole = self.has_whole_list && has_up;
-        if !is_whole && !stores.is_empty() {
+        let has_up_store = stores.values().any(|store| store.status == Some(StoreStatus::Up));
+        let is_list_complete = self.has_whole_list && has_up_store;
+        if !is_list_complete && !stores.is_empty() {
             // Absence from a partial list does not make a store dead.
             for peer in snapshot.regions.iter().flat_map(|region| &region.peers) {
                 let unknown = || pd::labeled_store(peer.store, String::new(), None);
@@ -128,10 +144,13 @@ impl FoundStores {
     }
 }
 
+/// Fills in what the newer description of a store lacks from an older one.
 fn inherit(store: &mut Store, older: Store) {
     if older.has_labels && !store.has_labels {
-        (store.meta.engine, store.meta.labels) = (older.meta.engine, older.meta.labels);
-        (store.is_compute, store.has_labels) = (older.is_compute, true);
+        store.meta.engine = older.meta.engine;
+        store.meta.labels = older.meta.labels;
+        store.is_compute = older.is_compute;
+        store.has_labels = true;
     }
     if store.version.is_empty() {
         store.version = older.version;
@@ -143,26 +162,31 @@ fn inherit(store: &mut Store, older: Store) {
     store.peer_address = store.peer_address.take().or(older.peer_address);
     store.node = store.node.take().or(older.node);
     if store.space.is_none() && !store.is_unreported {
-        (store.space, store.is_unreported) = (older.space, older.is_unreported);
+        store.space = older.space;
+        store.is_unreported = older.is_unreported;
     }
     store.is_busy |= older.is_busy;
     store.started_ms = store.started_ms.or(older.started_ms);
     store.slow_score = store.slow_score.or(older.slow_score);
 }
 
-/// Takes the stores of an unknown engine that have only learners for TiFlash.
+/// Assumes that a store of unknown engine is TiFlash if all its peers are learners. Returns the
+/// problem that names these stores, if there are any.
 fn assume_engines(stores: &mut BTreeMap<StoreId, Store>, regions: &[Region]) -> Option<Problem> {
     // A store without an address was in no list, which is a problem of its own.
-    let is_open = |it: &&Store| !it.has_labels && it.node.is_none() && !it.meta.address.is_empty();
-    let open = stores.values().filter(is_open);
+    let has_unknown_engine = |store: &&Store| {
+        !store.has_labels && store.node.is_none() && !store.meta.address.is_empty()
+    };
+    // The value stays `None` for a store without any peer.
     let mut only_learners: BTreeMap<StoreId, Option<bool>> =
-        open.map(|store| (store.meta.id, None)).collect();
+        stores.values().filter(has_unknown_engine).map(|store| (store.meta.id, None)).collect();
     for peer in regions.iter().flat_map(|region| &region.peers) {
-        if let Some(only) = only_learners.get_mut(&peer.store) {
-            *only.get_or_insert(true) &= peer.role == PeerRole::Learner;
+        if let Some(has_only_learners) = only_learners.get_mut(&peer.store) {
+            *has_only_learners.get_or_insert(true) &= peer.role == PeerRole::Learner;
         }
     }
-    only_learners.retain(|_, only| *only == Some(true));
+    only_learners.retain(|_, has_only_learners| *has_only_learners == Some(true));
+
     for store in stores.values_mut().filter(|store| only_learners.contains_key(&store.meta.id)) {
         store.meta.engine = Engine::TiFlash;
     }

@@ -1,12 +1,18 @@
-//! The results of SQL queries as clients print and export them: drawn with lines, in Markdown, with
-//! a separator between the cells, or with a line for each cell after `\G`.
+//! Parses SQL results, line by line, in the three formats that clients print and export:
+//!
+//! - *drawn*: cells between `|`, with *borders* such as `+---+` from MySQL or `|---|` in Markdown;
+//! - *separated*: CSV and the like;
+//! - *vertical*: a line for each cell, as after `\G`.
+//!
+//! A table is *cut* if rows or cells may be missing. Rows and the end of a table are reported as
+//! events. A row of an unknown table is reported without columns.
 
 use csv_core::{ReadRecordResult, ReaderBuilder};
 use jiff::civil::{DateTime, date};
 
 use super::units;
 
-/// Every result of use has one of these columns.
+/// Every useful result has one of these columns.
 const KEYS: [&str; 5] = ["STORE_ID", "REGION_ID", "TABLE_ID", "TIDB_TABLE_ID", "TIDB_PARTITION_ID"];
 const SEPARATORS: [u8; 4] = *b"\t,;|";
 /// How clients and exporters write NULL.
@@ -14,6 +20,8 @@ const NULLS: [&str; 6] = ["", "NULL", "\\N", "<null>", "(null)", "[NULL]"];
 /// The longest record with line breaks in its cells, and the most cells in a row.
 const RECORD: usize = 1 << 16;
 const CELLS: usize = 1 << 10;
+/// How many more cells than columns a separated row may have and still be parsed.
+const SPARE_CELLS: usize = 8;
 
 /// A row: its cells by the names of the columns. A cell that was cut is missing.
 #[derive(Clone, Copy)]
@@ -25,7 +33,7 @@ pub(super) struct PrintedRow<'a> {
 impl<'a> PrintedRow<'a> {
     /// Whether there is a cell for each column.
     pub(super) fn is_whole(self) -> bool {
-        self.columns.len() <= self.cells.len()
+        self.cells.len() >= self.columns.len()
     }
 
     fn position(self, name: &str) -> Option<usize> {
@@ -36,7 +44,7 @@ impl<'a> PrintedRow<'a> {
         self.position(name).is_some()
     }
 
-    /// A cell, which is empty for NULL.
+    /// The cell in this column, which is empty for NULL. `None` if the column or cell is missing.
     pub(super) fn cell(self, name: &str) -> Option<&'a str> {
         let cell = *self.cells.get(self.position(name)?)?;
         // In `LABEL`, JSON's `null` says that a store has no labels.
@@ -66,7 +74,7 @@ impl<'a> PrintedRow<'a> {
         units::integer(self.get(name)?)
     }
 
-    /// A truth value, which some exporters write as a word.
+    /// A boolean, which some exporters write as a word.
     pub(super) fn flag(self, name: &str) -> Option<bool> {
         match self.get(name)? {
             "1" | "1.0" | "true" | "TRUE" => Some(true),
@@ -76,14 +84,15 @@ impl<'a> PrintedRow<'a> {
     }
 }
 
-/// What a line of a table brings. Only `Row` has cells.
+/// What the parser has found. Only `Row` has usable cells.
 pub(super) enum Event<'a> {
     Row(PrintedRow<'a>),
     /// A row with more cells than there are columns.
     Unreadable(PrintedRow<'a>),
+    /// The table has ended. `header` has only the columns.
     End {
         header: PrintedRow<'a>,
-        is_whole: bool,
+        is_complete: bool,
     },
 }
 
@@ -93,17 +102,27 @@ type Take<'a> = &'a mut dyn FnMut(Event<'_>);
 enum Form {
     #[default]
     None,
-    /// Between `|`. `rules` counts the lines of `+--` since the last row, `is_boxed` says that
-    /// there was any, and `is_markdown` that there was a line of `|--`.
-    Drawn { rules: u64, is_boxed: bool, is_markdown: bool },
-    /// `is_spaced` says that a space follows each comma. `record` is the beginning of a row with a
-    /// line break inside quotes.
-    Separated { separator: u8, csv: Box<csv_core::Reader>, is_spaced: bool, record: String },
+    Drawn {
+        /// The number of `+--` borders since the header or the last row.
+        borders: u64,
+        /// Whether there was any `+--` border.
+        is_boxed: bool,
+        /// Whether there was a `|--` border.
+        is_markdown: bool,
+    },
+    Separated {
+        separator: u8,
+        csv: Box<csv_core::Reader>,
+        /// Whether a space follows each comma.
+        is_spaced: bool,
+        /// The lines so far of a row that has a line break inside quotes.
+        record: String,
+    },
     /// The names and cells of the row so far.
     Stacked(Vec<(String, String)>),
 }
 
-/// The table that is being read.
+/// The state of the table that is being read, if any.
 #[derive(Default)]
 pub(super) struct Table {
     form: Form,
@@ -115,25 +134,20 @@ pub(super) struct Table {
 }
 
 impl Table {
-    /// Whether a line that begins like this is a header or a row, whatever else it looks like.
-    /// `is_last` says that the input ends in it.
+    /// Whether a line that begins with `head` is a header or a row, whatever else it looks like.
+    /// Drawn lines need no claim, as `|` shows them. `is_last` says that the input ends there.
     pub(super) fn claims(&mut self, head: &[u8], is_last: bool) -> bool {
-        let first = head.trim_ascii_start().first();
+        let first_byte = head.trim_ascii_start().first();
         let claims = match &self.form {
+            // A quoted cell goes on in this line.
             Form::Separated { record, .. } if !record.is_empty() => true,
-            _ if first.is_none() => return false,
-            _ if matches!(first, Some(b'{' | b'[')) => false,
+            // A blank line does not interrupt the table.
+            _ if first_byte.is_none() => return false,
+            // JSON, or a log line.
+            _ if matches!(first_byte, Some(b'{' | b'[')) => false,
             Form::Stacked(_) if stacked_cell(&String::from_utf8_lossy(head)).is_some() => true,
             Form::Separated { separator, .. } => {
-                let separators = head.iter().filter(|byte| *byte == separator).count();
-                let is_row = self.columns.len() <= separators + 1
-                    || self.is_current && (0 < separators || is_last);
-                let is_other = || {
-                    let line = String::from_utf8_lossy(head);
-                    super::origin::is_command(&line) || row_count(&line).is_some()
-                };
-                is_row && (separators + 1 == self.columns.len() || !is_other())
-                    || separated_header(head).is_some()
+                self.is_separated_row(head, *separator, is_last) || separated_header(head).is_some()
             }
             Form::None | Form::Drawn { .. } | Form::Stacked(_) => separated_header(head).is_some(),
         };
@@ -141,134 +155,162 @@ impl Table {
         claims
     }
 
+    /// Whether a line is a row of the open table, whose cells are separated by `separator`.
+    fn is_separated_row(&self, head: &[u8], separator: u8, is_last: bool) -> bool {
+        let cells = 1 + head.iter().filter(|byte| **byte == separator).count();
+        if cells == self.columns.len() {
+            return true;
+        }
+
+        // Too few cells are a row that was cut, but only directly after another line of the table.
+        let may_be_cut_row = self.is_current && (cells > 1 || is_last);
+        if cells < self.columns.len() && !may_be_cut_row {
+            return false;
+        }
+        let line = String::from_utf8_lossy(head);
+        !super::origin::is_command(&line) && row_count(&line).is_none()
+    }
+
     /// Whether a table is being read.
     pub(super) fn is_open(&self) -> bool {
         !matches!(self.form, Form::None)
     }
 
-    /// Takes in a line of a table.
-    pub(super) fn line(&mut self, line: &str, is_last: bool, take: Take<'_>) {
+    /// Parses a line of a table in any format. `is_last` says that the input ends in the line.
+    pub(super) fn line(&mut self, line: &str, is_last: bool, emit: Take<'_>) {
         self.is_current = true;
-        let bare = line.trim_start_matches(['>', ' ']).trim();
-        let is_open = matches!(&self.form, Form::Separated { record, .. } if !record.is_empty());
-        if is_open {
-            return self.separated(line, take);
+        if matches!(&self.form, Form::Separated { record, .. } if !record.is_empty()) {
+            // A quoted cell goes on in this line.
+            return self.separated(line, emit);
         }
-        if bare.starts_with("***") {
-            return self.next_stacked(bare, take);
+
+        // Ignore Markdown's quote marks.
+        let trimmed = line.trim_start_matches(['>', ' ']).trim();
+        if trimmed.starts_with("***") {
+            return self.next_stacked(trimmed, emit);
         }
         if let (Form::Stacked(cells), Some((name, cell))) = (&mut self.form, stacked_cell(line)) {
-            cells.extend((cells.len() < CELLS).then(|| (name.to_owned(), cell.to_owned())));
+            if cells.len() < CELLS {
+                cells.push((name.to_owned(), cell.to_owned()));
+            }
             return;
         }
-        if bare.contains('-') && bare.bytes().all(|byte| b"-+|: ".contains(&byte)) {
-            return self.rule(bare);
+        let is_border =
+            trimmed.contains('-') && trimmed.bytes().all(|byte| b"-+|: ".contains(&byte));
+        if is_border {
+            return self.rule(trimmed);
         }
-        if let Some(drawn) = bare.strip_prefix('|') {
-            return self.drawn(drawn, take);
+        if let Some(drawn) = trimmed.strip_prefix('|') {
+            return self.drawn(drawn, emit);
         }
-        // Joined files have no line between two results, of which the second may be of no use.
-        let is_other_header = !is_last && line.contains('\t') && line.split('\t').all(is_heading);
+
+        // In joined files, the header of an unknown result may directly follow another result.
+        let is_unknown_header = !is_last && line.contains('\t') && line.split('\t').all(is_heading);
         if let Some((separator, columns)) = separated_header(line.as_bytes()) {
             let csv = Box::new(ReaderBuilder::new().delimiter(separator).build());
-            self.begin(
-                Form::Separated {
-                    separator,
-                    csv,
-                    is_spaced: line.contains(", "),
-                    record: String::new(),
-                },
-                columns,
-                take,
-            );
-            // More columns, and so rows, may have followed.
+            let is_spaced = line.contains(", ");
+            let form = Form::Separated { separator, csv, is_spaced, record: String::new() };
+            self.begin(form, columns, emit);
+            // If the input ends in the header, more columns and rows may have followed.
             self.is_cut = is_last;
-        } else if is_other_header || !matches!(self.form, Form::Separated { .. }) {
-            self.end(None, take);
-            take(Event::Row(PrintedRow { columns: &[], cells: &[] }));
+        } else if is_unknown_header || !matches!(self.form, Form::Separated { .. }) {
+            self.end(None, emit);
+            emit(Event::Row(PrintedRow { columns: &[], cells: &[] }));
         } else {
-            self.separated(line, take);
+            self.separated(line, emit);
         }
     }
 
-    /// Ends the table. `count` is from the client's line `3 rows in set`.
-    pub(super) fn end(&mut self, count: Option<u64>, take: Take<'_>) {
-        self.end_stacked_row(take);
+    /// Ends the table, if one is open. `row_count` is from the client's line `3 rows in set`.
+    /// Without it, the format has to show whether the table is complete.
+    pub(super) fn end(&mut self, row_count: Option<u64>, emit: Take<'_>) {
+        self.end_stacked_row(emit);
         let has_end = match &self.form {
             Form::None => return,
-            Form::Drawn { rules, is_boxed: true, .. } => u64::from(self.rows == 0) < *rules,
-            Form::Drawn { is_markdown, .. } => *is_markdown || 0 < self.rows,
+            Form::Drawn { borders, is_boxed: true, .. } => self.has_bottom_border(*borders),
+            Form::Drawn { is_markdown, .. } => *is_markdown || self.rows > 0,
             Form::Separated { record, .. } => record.is_empty(),
             Form::Stacked(_) => true,
         };
-        let is_whole = !self.is_cut && count.map_or(has_end, |count| count == self.rows);
-        take(Event::End { header: PrintedRow { columns: &self.columns, cells: &[] }, is_whole });
+        let is_complete = !self.is_cut && row_count.map_or(has_end, |count| count == self.rows);
+        let header = PrintedRow { columns: &self.columns, cells: &[] };
+        emit(Event::End { header, is_complete });
         *self = Table::default();
     }
 
-    fn begin(&mut self, form: Form, columns: Vec<String>, take: Take<'_>) {
-        self.end(None, take);
+    /// Whether this many borders since the last row include the table's bottom border. Without a
+    /// row, the first border is the one below the header.
+    fn has_bottom_border(&self, borders: u64) -> bool {
+        if self.rows == 0 { borders > 1 } else { borders > 0 }
+    }
+
+    fn begin(&mut self, form: Form, columns: Vec<String>, emit: Take<'_>) {
+        self.end(None, emit);
         *self = Table { form, columns, is_current: true, ..Table::default() };
     }
 
-    fn row(&mut self, cells: &[&str], take: Take<'_>) {
+    fn row(&mut self, cells: &[&str], emit: Take<'_>) {
         self.rows += 1;
         let row = PrintedRow { columns: &self.columns, cells };
         self.is_cut |= !row.is_whole();
         let is_too_long = cells.iter().skip(self.columns.len()).any(|cell| !cell.is_empty());
-        take(if is_too_long { Event::Unreadable(row) } else { Event::Row(row) });
+        emit(if is_too_long { Event::Unreadable(row) } else { Event::Row(row) });
     }
 
+    /// Records a border of a drawn table, by which `end` tells whether the table is complete. A
+    /// Markdown border that does not span all columns was cut, and is ignored.
     fn rule(&mut self, line: &str) {
-        if let Form::Drawn { rules, is_boxed, is_markdown } = &mut self.form {
+        if let Form::Drawn { borders, is_boxed, is_markdown } = &mut self.form {
             let is_box = line.starts_with('+');
-            *rules += u64::from(is_box);
+            *borders += u64::from(is_box);
             *is_boxed |= is_box;
             *is_markdown |=
                 !is_box && line.ends_with('|') && line.matches('|').count() > self.columns.len();
         }
     }
 
-    /// A line after its first `|`.
-    fn drawn(&mut self, line: &str, take: Take<'_>) {
-        // Markdown escapes a `|` in a cell, and MySQL's client pads only those between cells.
-        let line = line.replace("\\|", "\0");
-        let (whole, cut) = line.rsplit_once('|').unwrap_or(("", &line));
-        let mut cells: Vec<&str> = whole.split('|').collect();
-        if self.columns.len() < cells.len() && whole.split(" | ").count() == self.columns.len() {
-            cells = whole.split(" | ").collect();
-        }
-        let cells: Vec<String> = cells.iter().map(|it| it.trim().replace('\0', "|")).collect();
-        let is_name = |cell: &String| !cell.starts_with(|c: char| c.is_ascii_digit());
-        let is_closed = match self.form {
-            Form::Drawn { rules, .. } => u64::from(self.rows == 0) < rules,
-            Form::None | Form::Separated { .. } | Form::Stacked(_) => true,
-        };
-        let is_header = cut.is_empty()
-            && cells.iter().all(is_name)
-            && (is_closed
-                || cells.iter().any(|it| is_key(it))
-                || cells.iter().all(|it| is_heading(it)));
-        if is_header {
-            // The last rule is the top of this table, and not the bottom of the one before.
-            if let Form::Drawn { rules, .. } = &mut self.form {
-                *rules = rules.saturating_sub(1);
+    /// Parses a header or a row of a drawn table. `line` begins after the first `|`.
+    fn drawn(&mut self, line: &str, emit: Take<'_>) {
+        let (cells, is_line_cut) = split_drawn_line(line, self.columns.len());
+        if !is_line_cut && self.is_drawn_header(&cells) {
+            // The last border is the top of this table, and not the bottom of the one before.
+            if let Form::Drawn { borders, .. } = &mut self.form {
+                *borders = borders.saturating_sub(1);
             }
-            let form = Form::Drawn { rules: 0, is_boxed: false, is_markdown: false };
-            return self.begin(form, cells, take);
+            let form = Form::Drawn { borders: 0, is_boxed: false, is_markdown: false };
+            return self.begin(form, cells, emit);
         }
-        let Form::Drawn { rules, .. } = &mut self.form else {
-            // What looked like a header with `|` for a separator was the rest of a drawn one.
+
+        let Form::Drawn { borders, .. } = &mut self.form else {
+            // This row has no header. If the line before passed for one with `|` as a separator,
+            // it was really the rest of a drawn header that was cut.
             self.is_cut |= self.rows == 0;
-            self.end(None, take);
-            return take(Event::Row(PrintedRow { columns: &[], cells: &[] }));
+            self.end(None, emit);
+            return emit(Event::Row(PrintedRow { columns: &[], cells: &[] }));
         };
-        *rules = 0;
-        self.is_cut |= !cut.is_empty();
-        self.row(&cells.iter().map(String::as_str).collect::<Vec<_>>(), take);
+        *borders = 0;
+        self.is_cut |= is_line_cut;
+        self.row(&cells.iter().map(String::as_str).collect::<Vec<_>>(), emit);
     }
 
-    fn separated(&mut self, line: &str, take: Take<'_>) {
+    /// Whether the cells of a drawn line are a header. While a drawn table is open, they must look
+    /// like known column names, as they could also be one of its rows.
+    fn is_drawn_header(&self, cells: &[String]) -> bool {
+        if cells.iter().any(|cell| cell.starts_with(|c: char| c.is_ascii_digit())) {
+            return false;
+        }
+        let is_in_table = match self.form {
+            Form::Drawn { borders, .. } => !self.has_bottom_border(borders),
+            Form::None | Form::Separated { .. } | Form::Stacked(_) => false,
+        };
+        !is_in_table
+            || cells.iter().any(|cell| is_key(cell))
+            || cells.iter().all(|cell| is_heading(cell))
+    }
+
+    /// Parses a row of a separated table. A row whose quoted cell has a line break is collected in
+    /// `record` until it ends.
+    fn separated(&mut self, line: &str, emit: Take<'_>) {
         let Form::Separated { csv, record, is_spaced, .. } = &mut self.form else { return };
         let is_continued = !record.is_empty();
         // A space before a quote would make it part of the cell.
@@ -278,74 +320,101 @@ impl Table {
         if is_continued && !line.contains('"') && record.len() < RECORD {
             return;
         }
-        let (mut text, mut ends) = (vec![0; record.len()], vec![0; self.columns.len() + 8]);
+
+        // The CSV parser writes the unquoted cells to `text`, and where each one ends to `ends`.
+        let mut text = vec![0; record.len()];
+        let mut ends = vec![0; self.columns.len() + SPARE_CELLS];
         csv.reset();
-        let (result, read, _, count) = csv.read_record(record.as_bytes(), &mut text, &mut ends);
+        let (result, bytes_read, _, cell_count) =
+            csv.read_record(record.as_bytes(), &mut text, &mut ends);
         if result == ReadRecordResult::InputEmpty && record.len() < RECORD {
+            // A quote is still open.
             return;
         }
-        let is_record = result == ReadRecordResult::Record && read == record.len();
+        let is_record = result == ReadRecordResult::Record && bytes_read == record.len();
         record.clear();
         if !is_record {
             self.rows += 1;
-            return take(Event::Unreadable(PrintedRow { columns: &self.columns, cells: &[] }));
+            return emit(Event::Unreadable(PrintedRow { columns: &self.columns, cells: &[] }));
         }
-        let cell = |at: usize| {
-            let from = at.checked_sub(1).map_or(0, |before| ends[before]);
-            str::from_utf8(&text[from..ends[at]]).unwrap_or_default().trim()
+
+        let cell = |index: usize| {
+            let start = index.checked_sub(1).map_or(0, |before| ends[before]);
+            str::from_utf8(&text[start..ends[index]]).unwrap_or_default().trim()
         };
-        let mut cells: Vec<&str> = (0..count).map(cell).collect();
+        let mut cells: Vec<&str> = (0..cell_count).map(cell).collect();
         // Spreadsheets add rows and columns without content.
-        if self.columns.get(count..).is_some_and(|rest| rest.iter().all(String::is_empty)) {
+        if self.columns.get(cell_count..).is_some_and(|rest| rest.iter().all(String::is_empty)) {
             cells.resize(self.columns.len(), "");
         }
         if cells.iter().any(|cell| !cell.is_empty()) {
-            self.row(&cells, take);
+            self.row(&cells, emit);
         }
     }
 
-    /// `*** 2. row ***`.
-    fn next_stacked(&mut self, line: &str, take: Take<'_>) {
+    /// Handles a line such as `*** 2. row ***`. Row 1 begins a new table, and a skipped number
+    /// means that the table is cut.
+    fn next_stacked(&mut self, line: &str, emit: Take<'_>) {
         let number = line.trim_start_matches(['*', ' ']).split('.').next().unwrap_or_default();
         let number: Option<u64> = number.parse().ok();
         if number == Some(1) || !matches!(self.form, Form::Stacked(_)) {
-            self.begin(Form::Stacked(Vec::new()), Vec::new(), take);
+            self.begin(Form::Stacked(Vec::new()), Vec::new(), emit);
         } else {
-            self.end_stacked_row(take);
+            self.end_stacked_row(emit);
         }
         self.is_cut |= number != Some(self.rows + 1);
     }
 
-    fn end_stacked_row(&mut self, take: Take<'_>) {
+    /// Emits the cells collected for a vertical row, if the table is vertical.
+    fn end_stacked_row(&mut self, emit: Take<'_>) {
         let Form::Stacked(cells) = &mut self.form else { return };
         let (names, cells): (Vec<String>, Vec<String>) = std::mem::take(cells).into_iter().unzip();
+        // The first row sets the columns. If a later row has others, one of the two was cut.
         if self.rows == 0 || !self.columns.starts_with(&names) {
             self.is_cut |= self.rows != 0;
             self.columns = names;
         }
-        self.row(&cells.iter().map(String::as_str).collect::<Vec<_>>(), take);
+        self.row(&cells.iter().map(String::as_str).collect::<Vec<_>>(), emit);
     }
 }
 
-/// The number in `3 rows in set` or `Empty set`.
+/// Splits a drawn line, which begins after its first `|`, into trimmed cells. Also returns whether
+/// the line was cut, which text after its last `|` shows.
+fn split_drawn_line(line: &str, column_count: usize) -> (Vec<String>, bool) {
+    // Markdown escapes a `|` in a cell. Hide those while splitting.
+    let line = line.replace("\\|", "\0");
+    let (complete, rest) = line.rsplit_once('|').unwrap_or(("", &line));
+    let mut cells: Vec<&str> = complete.split('|').collect();
+    // MySQL's client does not escape a `|` in a cell, but pads only those between cells.
+    if cells.len() > column_count && complete.split(" | ").count() == column_count {
+        cells = complete.split(" | ").collect();
+    }
+    let cells = cells.iter().map(|cell| cell.trim().replace('\0', "|")).collect();
+    (cells, !rest.is_empty())
+}
+
+/// The number in `3 rows in set`, or 0 for `Empty set`.
 pub(super) fn row_count(line: &str) -> Option<u64> {
     let line = line.trim();
     if line.starts_with("Empty set") {
         return Some(0);
     }
     let (count, rest) = line.split_once(' ')?;
-    count.parse().ok().filter(|_| rest.starts_with("rows in set") || rest.starts_with("row in set"))
+    let is_footer = rest.starts_with("rows in set") || rest.starts_with("row in set");
+    if is_footer { count.parse().ok() } else { None }
 }
 
-/// The separator and the columns, if the line is the header of a result that is of use.
+/// The separator and the column names, if the line is the header of a separated table with a known
+/// ID column.
 fn separated_header(line: &[u8]) -> Option<(u8, Vec<String>)> {
     let is_allowed = |byte: &u8| byte.is_ascii_graphic() || byte.is_ascii_whitespace();
-    // Members of JSON have colons.
+    // A colon shows a member of JSON, and a leading `|` a drawn table.
     if line.contains(&b':') || !line.iter().all(is_allowed) || line.starts_with(b"|") {
         return None;
     }
+
     let line = str::from_utf8(line).ok()?.trim_end_matches('\r');
-    let separator = SEPARATORS.into_iter().find(|it| line.trim().as_bytes().contains(it))?;
+    let separator = SEPARATORS.into_iter().find(|byte| line.trim().as_bytes().contains(byte))?;
     let columns = || line.split(char::from(separator)).map(|name| name.trim().trim_matches('"'));
     let is_header = columns().any(is_key)
         && columns().count() <= CELLS
@@ -353,11 +422,12 @@ fn separated_header(line: &[u8]) -> Option<(u8, Vec<String>)> {
     is_header.then(|| (separator, columns().map(str::to_owned).collect()))
 }
 
+/// The column name and the cell in a line such as `STORE_ID: 4` of a vertical table.
 fn stacked_cell(line: &str) -> Option<(&str, &str)> {
     let (name, cell) = line.split_once(':')?;
     let name = name.trim_start();
-    let is_part = |byte: u8| byte.is_ascii_alphanumeric() || b"_()*".contains(&byte);
-    let is_name = name.starts_with(char::is_alphabetic) && name.bytes().all(is_part);
+    let is_name_byte = |byte: u8| byte.is_ascii_alphanumeric() || b"_()*".contains(&byte);
+    let is_name = name.starts_with(char::is_alphabetic) && name.bytes().all(is_name_byte);
     is_name.then(|| (name, cell.trim()))
 }
 

@@ -1,4 +1,5 @@
-//! What `tikv-ctl raft region --all-regions` prints on one store: how far its logs are.
+//! Parses the output of tikv-ctl. Above all, a *dump*: what `raft region --all-regions` prints on
+//! one store, with the Raft log position of each replica there.
 
 use std::collections::BTreeSet;
 
@@ -9,11 +10,11 @@ use super::pd;
 use super::regions::Found;
 use crate::snapshot::LogPosition;
 
-/// How far the logs of one store are. The output does not say of which.
+/// The Raft log positions on one store. The output does not say which store that is.
 #[derive(Default)]
 pub(super) struct Dump {
     pub(super) logs: Vec<(RegionId, LogPosition)>,
-    /// The stores that have a member in each of the Regions.
+    /// The stores that have a peer in every Region of the dump.
     pub(super) stores: BTreeSet<StoreId>,
 }
 
@@ -24,24 +25,26 @@ pub(super) struct Replica {
     log: Option<LogPosition>,
 }
 
-/// Whether the store has no replica: it was removed, or is not there yet and knows no members.
-/// Before 7.1.6, 7.5.2 and 8.1.1, a removed replica has no `state`, only no Raft state any more.
+/// Whether an element of `region_infos` has no replica: it was removed, or is not initialized and
+/// knows no peers. Before 7.1.6, 7.5.2 and 8.1.1, a removed one has no `state`, but no Raft state
+/// either.
 pub(super) fn is_empty(value: Value<'_>) -> bool {
     let region = value.get("region_local_state").and_then(|state| state.get("region"));
     let is_removed = |region: Value<'_>| {
         region.get("state").and_then(Value::text) == Some(b"Tombstone")
             || region.get("peers").is_some_and(|peers| peers.is_whole() && peers.len() == 0)
     };
-    region.is_some_and(is_removed) || value.is_whole() && value.get("raft_local_state").is_none()
+    let lacks_raft_state = value.is_whole() && value.get("raft_local_state").is_none();
+    region.is_some_and(is_removed) || lacks_raft_state
 }
 
-/// Reads an element of `region_infos`.
+/// Parses an element of `region_infos`. Its log position is `None` if any part is missing.
 pub(super) fn replica(value: Value<'_>) -> Option<Replica> {
     let region = value.get("region_local_state")?.get("region")?;
     let number = |value: Option<Value<'_>>, name| value?.get(name)?.number();
     let raft = value.get("raft_local_state");
     let hard_state = raft.and_then(|raft| raft.get("hard_state"));
-    let log = || {
+    let log_position = || {
         Some(LogPosition {
             term: number(hard_state, "term")?,
             last_index: number(raft, "last_index")?,
@@ -49,34 +52,40 @@ pub(super) fn replica(value: Value<'_>) -> Option<Replica> {
             applied: number(value.get("raft_apply_state"), "applied_index")?,
         })
     };
-    Some(Replica { found: pd::region(region)?, log: log() })
+    Some(Replica { found: pd::region(region)?, log: log_position() })
 }
 
-/// The Region in a message such as that of `tikv-ctl bad-ssts`, as JSON that is good enough for
-/// `json::read`. `None` if it was cut.
+/// Converts the Region in a message such as that of `tikv-ctl bad-ssts` to JSON that is good enough
+/// for the tolerant parser. `None` if the message was cut.
 ///
-/// The message has kvproto's text, `id: 4 region_epoch { version: 2 } peers { id: 5 store_id: 1 },
-/// leader: Some(id: 5 store_id: 1) }`: a list is a field that stands there several times, and what
-/// is empty is left out.
+/// The message has kvproto's text format, in which a list is a repeated field and empty fields are
+/// left out: `id: 4 region_epoch { version: 2 } peers { id: 5 store_id: 1 }, leader: Some(id: 5
+/// store_id: 1) }`.
 pub(super) fn region_info(text: &str) -> Option<String> {
-    let fields = |text: &str| {
+    // Turns `id: 5 store_id: 1` into `"id":"5","store_id":"1",`.
+    let json_members = |text: &str| {
         let text = text.replace(['{', '}', ')'], "").replace(": ", ":");
         let fields = text.split_whitespace().filter_map(|field| field.split_once(':'));
         fields.map(|(name, value)| format!("\"{name}\":\"{value}\",")).collect::<String>()
     };
-    let (region, leader) = text.trim_end().strip_suffix('}')?.split_once(", leader: ")?;
-    let leader = fields(leader.trim_start_matches("Some("));
-    let (region, peers) = region.split_once(" peers {")?;
+
+    // Take the message apart from its end.
+    let (rest, leader) = text.trim_end().strip_suffix('}')?.split_once(", leader: ")?;
+    let (rest, peers) = rest.split_once(" peers {")?;
+    let (id_and_keys, epoch) = rest.split_once(" region_epoch {")?;
+
+    let leader = json_members(leader.trim_start_matches("Some("));
     let peers: String =
-        peers.split("peers {").map(|peer| format!("{{{}}},", fields(peer))).collect();
-    let (region, epoch) = region.split_once(" region_epoch {")?;
-    let (region, epoch) = (fields(region), fields(epoch));
-    let region = format!("{region}\"start_key\":\"\",\"end_key\":\"\",\"epoch\":{{{epoch}}}");
+        peers.split("peers {").map(|peer| format!("{{{}}},", json_members(peer))).collect();
+    let epoch = json_members(epoch);
+    let id_and_keys = json_members(id_and_keys);
+    // The first member of a name counts, so the empty keys stand in only for omitted ones.
+    let region = format!("{id_and_keys}\"start_key\":\"\",\"end_key\":\"\",\"epoch\":{{{epoch}}}");
     Some(format!("{{{region},\"peers\":[{peers}],\"leader\":{{{leader}}}}}"))
 }
 
 impl Dump {
-    /// Takes in a replica, if it has a log.
+    /// Adds a replica's log position, if it has one, and narrows down the dump's store.
     pub(super) fn add(&mut self, replica: &Replica) {
         let Some(log) = replica.log else { return };
         let region = &replica.found.region;
@@ -87,17 +96,18 @@ impl Dump {
         self.logs.push((region.id, log));
     }
 
-    /// The store that the dump is of: the only one that has a member in each Region, or the one of
-    /// these that the name of the file has a number of, as in `store-4.json`.
-    pub(super) fn store(&self, file: &str) -> Option<StoreId> {
-        let file = file.rsplit(['/', '\\']).next().unwrap_or_default();
-        let named = file.split(|c: char| !c.is_ascii_digit()).filter_map(|id| id.parse().ok());
-        let named: BTreeSet<StoreId> =
-            named.map(StoreId).filter(|id| self.stores.contains(id)).collect();
-        let one_of = |stores: &BTreeSet<StoreId>| match stores.len() {
+    /// The store that the dump is from: the only candidate, or else the only candidate whose ID is
+    /// in the file's name, as in `store-4.json`.
+    pub(super) fn store(&self, path: &str) -> Option<StoreId> {
+        let file_name = path.rsplit(['/', '\\']).next().unwrap_or_default();
+        let numbers =
+            file_name.split(|c: char| !c.is_ascii_digit()).filter_map(|id| id.parse().ok());
+        let in_file_name: BTreeSet<StoreId> =
+            numbers.map(StoreId).filter(|id| self.stores.contains(id)).collect();
+        let single = |stores: &BTreeSet<StoreId>| match stores.len() {
             1 => stores.first().copied(),
             _ => None,
         };
-        one_of(&self.stores).or_else(|| one_of(&named))
+        single(&self.stores).or_else(|| single(&in_file_name))
     }
 }

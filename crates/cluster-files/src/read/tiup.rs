@@ -1,4 +1,4 @@
-//! `tiup cluster display`. It has no store IDs, so it cannot replace PD's list of stores.
+//! Parses `tiup cluster display`. It has no store IDs, so it cannot replace PD's list of stores.
 
 use sim::store::{Engine, StoreStatus};
 use sim::tiup::host_and_port;
@@ -14,27 +14,29 @@ pub(super) struct Node {
     pub(super) status: Option<StoreStatus>,
 }
 
-/// Reads the line above the table that names the cluster.
+/// Parses the line above the table that names the cluster.
 pub(super) fn cluster_name(line: &str) -> Option<String> {
     Some(super::printable(line.trim().strip_prefix("Cluster name:")?.trim()))
 }
 
-/// Whether it is the head of the table of nodes.
+/// Whether the line is the header of the table of nodes.
 pub(super) fn is_head(line: &str) -> bool {
     line.split_whitespace().take(3).eq(["ID", "Role", "Host"])
 }
 
-/// Whether it is the line below that table, without which rows may be missing.
+/// Whether the line is the one below that table. Without it, rows may be missing.
 pub(super) fn is_total(line: &str) -> bool {
     line.trim_start().starts_with("Total nodes:")
 }
 
-/// Reads the row of a member of PD: its node ID, and its status if that begins with `Up`.
+/// Parses the row of a PD member into its node ID and its status, which is empty unless it is Up.
 pub(super) fn pd_member(line: &str) -> Option<(&str, &str)> {
     let mut words = line.split_whitespace();
     let id = words.next().filter(|id| has_port(id))?;
-    words.next().filter(|role| *role == "pd")?;
-    words.find(|word| are_ports(word))?;
+    let is_pd_row = words.next() == Some("pd") && words.any(are_ports);
+    if !is_pd_row {
+        return None;
+    }
     Some((id, words.find(|word| word.starts_with("Up")).unwrap_or_default()))
 }
 
@@ -47,7 +49,8 @@ fn are_ports(word: &str) -> bool {
 }
 
 impl Node {
-    /// Reads a row. The columns after `Ports` differ between releases of TiUP.
+    /// Parses the row of a TiKV or TiFlash node. The columns after `Ports` differ between releases
+    /// of TiUP, so the status is the first word there that names one.
     pub(super) fn read(line: &str) -> Option<Node> {
         let mut words = line.split_whitespace();
         let id = words.next().filter(|id| has_port(id))?;
@@ -57,7 +60,7 @@ impl Node {
             _ => return None,
         };
         let ports = words.find(|word| are_ports(word))?;
-        let status = |word: &str| StoreStatus::ALL.into_iter().find(|it| it.name() == word);
+        let status = |word: &str| StoreStatus::ALL.into_iter().find(|status| status.name() == word);
         Some(Node {
             id: super::printable(id),
             engine,
@@ -69,6 +72,7 @@ impl Node {
     /// Whether a store with this address is this node.
     pub(super) fn has_address(&self, address: &str) -> bool {
         let (host, port) = host_and_port(address);
-        host == host_and_port(&self.id).0 && self.ports.iter().any(|own| own == port)
+        let (node_host, _) = host_and_port(&self.id);
+        host == node_host && self.ports.iter().any(|node_port| node_port == port)
     }
 }

@@ -1,15 +1,23 @@
-//! Fractions, sizes and durations as Go prints them, without floats.
+//! Parses fractions, sizes and durations as Go prints them, without floating point.
 
-/// A decimal number times `scale`, rounded. Spreadsheets may write a decimal comma.
+/// More decimals than this are ignored.
+const MAX_DECIMALS: usize = 9;
+
+/// Parses a decimal number and multiplies it by `scale`, rounded to the nearest integer.
+/// Spreadsheets may write a decimal comma.
 pub(super) fn scaled(text: &str, scale: u64) -> Option<u64> {
     let (whole, decimals) = text.split_once(['.', ',']).unwrap_or((text, ""));
     if !whole.bytes().chain(decimals.bytes()).all(|byte| byte.is_ascii_digit()) {
         return None;
     }
-    let decimals = &decimals[..decimals.len().min(9)];
-    let one = 10_u128.pow(decimals.len() as u32);
-    let units = u128::from(whole.parse::<u64>().ok()?) * one + decimals.parse().unwrap_or(0);
-    (units.checked_mul(scale.into())?.checked_add(one / 2)? / one).try_into().ok()
+
+    // The number is `numerator / denominator`.
+    let decimals = &decimals[..decimals.len().min(MAX_DECIMALS)];
+    let denominator = 10_u128.pow(decimals.len() as u32);
+    let numerator =
+        u128::from(whole.parse::<u64>().ok()?) * denominator + decimals.parse().unwrap_or(0);
+    let rounded = numerator.checked_mul(scale.into())?.checked_add(denominator / 2)? / denominator;
+    rounded.try_into().ok()
 }
 
 /// An integer. A data frame writes `45.0` in a column that also has NULL.
@@ -21,7 +29,7 @@ pub(super) fn integer(text: &str) -> Option<u64> {
 pub(super) fn basis_points(text: &str) -> Option<u64> {
     let (number, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
     let places = u32::try_from(-exponent.parse::<i16>().map(i32::from).ok()?).ok()?;
-    scaled(number, 10_000).map(|it| it / 10_u64.saturating_pow(places))
+    scaled(number, 10_000).map(|points| points / 10_u64.saturating_pow(places))
 }
 
 /// A size such as `499.4GiB` in MiB. PD 3.0 has a space before the unit.
@@ -29,29 +37,32 @@ pub(super) fn mib(text: &str) -> Option<u64> {
     let (number, unit) = text.split_at(text.find(|c: char| c.is_ascii_alphabetic())?);
     let units = ["B", "KiB", "MiB", "GiB", "TiB", "PiB"];
     let power = units.iter().position(|known| *known == unit)?;
-    Some(scaled(number.trim_end(), 1 << (10 * power))?.checked_add(1 << 19)? >> 20)
+    let bytes = scaled(number.trim_end(), 1 << (10 * power))?;
+    const MIB: u64 = 1 << 20;
+    Some(bytes.checked_add(MIB / 2)? / MIB)
 }
 
-/// A duration such as `1h30m0s` in milliseconds.
+/// Parses a duration such as `1h30m0s` to milliseconds. `None` for an empty text.
 pub(super) fn millis(mut text: &str) -> Option<u64> {
-    let mut sum = None;
+    let mut total_ms = None;
     while !text.is_empty() {
         let (number, rest) = text.split_at(text.find(|c: char| c.is_ascii_alphabetic())?);
         let units = [("ms", 1), ("s", 1_000), ("m", 60_000), ("h", 3_600_000)];
-        let (unit, scale) = units.into_iter().find(|(unit, _)| rest.starts_with(unit))?;
-        sum = Some(scaled(number, scale)?.checked_add(sum.unwrap_or(0))?);
+        let (unit, unit_ms) = units.into_iter().find(|(unit, _)| rest.starts_with(unit))?;
+        total_ms = Some(scaled(number, unit_ms)?.checked_add(total_ms.unwrap_or(0))?);
         text = &rest[unit.len()..];
     }
-    sum
+    total_ms
 }
 
 /// Whether a spreadsheet has rounded this ID or key to a form such as `7.48E+35`.
 pub(super) fn has_exponent(text: &str) -> bool {
-    text.split_once(['E', 'e']).is_some_and(|(number, exponent)| {
-        scaled(number, 1).is_some()
-            && exponent.parse::<u8>().is_ok()
-            && (exponent.starts_with('+') || text.len() < 8 || number.contains(['.', ',']))
-    })
+    let Some((mantissa, exponent)) = text.split_once(['E', 'e']) else { return false };
+    let is_number = scaled(mantissa, 1).is_some() && exponent.parse::<u8>().is_ok();
+    // A long hexadecimal key may consist of digits and one `E`, too.
+    let may_be_key =
+        text.len() >= 8 && !exponent.starts_with('+') && !mantissa.contains(['.', ',']);
+    is_number && !may_be_key
 }
 
 #[cfg(test)]

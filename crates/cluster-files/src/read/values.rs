@@ -1,4 +1,8 @@
-//! What each JSON value adds. Its kind is known by one of its fields.
+//! Recognises each JSON value by its fields, and adds it to what has been read.
+//!
+//! The parser offers list elements one by one, and last the top-level value: the *answer* to one
+//! command. Each `handle_...` method returns whether it *consumed* its value, which then is no
+//! longer among its parent's children. A list is *cut* if a part of it is missing.
 
 use sim::placement::Rule;
 use sim::store::StoreStatus;
@@ -11,11 +15,11 @@ use super::regions::Found;
 use super::table::PrintedRow;
 use super::{pd, settings, tikv_ctl, units};
 use crate::errors::Known;
-use crate::marks::{FIRST_MARKED, FORMAT, Mark};
+use crate::marks::{End, FIRST_MARKED, FORMAT, Mark};
 use crate::problem::{Cause, ListOf};
 use crate::{Problem, RecoveryStage};
 
-/// What the outermost value has had in it so far.
+/// What the elements of the current answer have contained so far.
 #[derive(Default)]
 pub(super) struct List {
     has_store_up: bool,
@@ -25,25 +29,26 @@ pub(super) struct List {
     rules: Vec<Rule>,
 }
 
-/// Whether the file is a masked file with a version mark.
+/// Whether the reader is inside a masked file, which begins with a line that gives its format.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Masked {
     No,
-    /// Its last line has not been read.
+    /// The end line has not been read yet.
     Open,
     /// It has a later format, and is not read further.
     Newer,
 }
 
 impl File<'_> {
-    /// Takes in a piece of JSON. Returns whether it is of a known kind.
+    /// Passes a value to the handler that its first distinctive field selects.
     pub(super) fn value(&mut self, value: Value<'_>) -> bool {
-        let known = value.children().find_map(|member| match member.name() {
+        let handler = value.children().find_map(|member| match member.name() {
             b"peers" | b"peer_stores" => Some(File::region as fn(&mut Self, Value<'_>) -> bool),
             b"store" | b"address" | b"addr" | b"state_name" => Some(File::store),
             b"stores" | b"regions" | b"region_infos" => Some(File::list),
             b"region_local_state" => Some(File::replica),
             b"rule" | b"group_id" => Some(File::rule),
+            // A rule group has at most an ID, an index and `override`. PD's own has only its ID.
             b"index" | b"override"
                 if value.get("id").is_some() && value.children().count() <= 3 =>
             {
@@ -62,79 +67,97 @@ impl File<'_> {
             | b"tidb_partition_id" => Some(File::json_row),
             _ => None,
         });
-        let mut is_taken = match known {
-            Some(take) => take(self, value),
+
+        let mut is_consumed = match handler {
+            Some(handle) => handle(self, value),
             None => value.is_outermost() && self.recovery_line(value),
         };
         if value.is_outermost() {
-            is_taken = self.end_of_answer(value, is_taken);
+            is_consumed = self.end_of_answer(value, is_consumed);
         }
-        self.is_used |= is_taken;
-        is_taken
+        self.is_used |= is_consumed;
+        is_consumed
     }
 
-    /// The outermost value, whose elements were taken before. Returns whether it is of use.
-    fn end_of_answer(&mut self, value: Value<'_>, mut is_taken: bool) -> bool {
+    /// Finishes an answer after its elements were offered. `is_consumed` says that a handler took
+    /// the top-level value itself. Returns whether that value is of use.
+    fn end_of_answer(&mut self, value: Value<'_>, is_consumed: bool) -> bool {
         let List { has_rows, members, rules, .. } = std::mem::take(&mut self.current);
-        // A part of the members says nothing about their majority.
+        // A partial list of PD members says nothing about their majority.
         if value.is_whole() {
             members.into_iter().for_each(|member| self.all.members.add(member));
-        } else if !members.is_empty() || self.list.is_none() && self.origin.is_export() {
+        } else if !members.is_empty() || (self.list.is_none() && self.origin.is_export()) {
             self.is_cut = true;
         }
-        // An exporter may put the rows into a member with the query for a name.
-        let is_whole = value.is_whole() && value.children().all(Value::is_whole);
-        let is_list = !is_taken && (has_rows || !rules.is_empty());
-        if is_list && !is_whole {
+
+        // Check children, too: an exporter may put the rows into a member named after the query.
+        let is_complete = value.is_whole() && value.children().all(Value::is_whole);
+        let is_list = !is_consumed && (has_rows || !rules.is_empty());
+        if is_list && !is_complete {
             self.note_cut(value.line());
         }
+
+        // Only an unfiltered array whose elements were all consumed can be the list of all rules.
         let is_filtered = self.origin.command_has(&["--group", "--region", "--id", "/rules/"]);
         if value.is_array() && value.children().next().is_none() && !is_filtered {
             self.listed_rules.extend(rules);
         }
-        if !is_taken && let Some(stated) = settings::stated(value, &self.origin) {
-            self.all.settings.add(stated);
-            is_taken = true;
+
+        let is_used = is_consumed || self.handle_other_answer(value);
+        self.origin.answered();
+        is_used
+    }
+
+    /// Handles an answer that no field identified: settings, an empty list that its command
+    /// explains, or a known error. Anything else is counted as unused.
+    fn handle_other_answer(&mut self, value: Value<'_>) -> bool {
+        if let Some(parsed) = settings::stated(value, &self.origin) {
+            self.all.settings.add(parsed);
+            return true;
         }
-        let is_empty = value.is_array() && is_whole && value.children().next().is_none();
-        let is_empty = is_empty && value.taken() == 0 || value.text() == Some(b"null");
-        if !is_taken && is_empty {
-            is_taken = self.origin.says("tiflash") && self.origin.says("replica");
-            self.has_replicas |= is_taken && !self.origin.is_filtered_query();
-            // Before the first recovery, PD has no stages to show.
-            is_taken |= self.origin.says("recovery") || self.origin.says("remove-failed-stores");
+
+        let has_no_elements = value.children().next().is_none() && value.taken() == 0;
+        let is_empty_array = value.is_array() && value.is_whole() && has_no_elements;
+        let is_empty = is_empty_array || value.text() == Some(b"null");
+        if is_empty && self.origin.says("tiflash") && self.origin.says("replica") {
+            self.has_replicas |= !self.origin.is_filtered_query();
+            return true;
         }
-        // `pd-ctl hot read` and `hot write` have this field, and curl prints errors as JSON texts.
+        // Before the first recovery, PD has no stages to show.
+        if is_empty && (self.origin.says("recovery") || self.origin.says("remove-failed-stores")) {
+            return true;
+        }
+
+        // `pd-ctl hot read` and `hot write` have this field. curl prints errors as JSON strings.
         let known = match value.get("as_leader") {
             Some(_) => Known::named("outside-load"),
             None => value.string().and_then(|text| Known::in_line(&text)),
         };
-        if !is_taken && let Some(known) = known {
+        if let Some(known) = known {
             self.log.add_plain(known.message(), None);
-            is_taken = true;
+            return true;
         }
-        if !is_taken {
-            let is_of_limits = value.children().any(|store| store.get("add-peer").is_some());
-            self.note_other(match value.text() {
-                _ if is_of_limits => Kind::StoreLimits,
-                _ if is_empty => Kind::EmptyAnswer,
-                Some(_) => Kind::Text,
-                None => Kind::Json,
-            });
-        }
-        self.origin.answered();
-        is_taken
+
+        let is_store_limits = value.children().any(|store| store.get("add-peer").is_some());
+        self.note_other(match value.text() {
+            _ if is_store_limits => Kind::StoreLimits,
+            _ if is_empty => Kind::EmptyAnswer,
+            Some(_) => Kind::Text,
+            None => Kind::Json,
+        });
+        false
     }
 
+    /// Adds a Region from PD's JSON, or notes that it is unreadable.
     fn region(&mut self, value: Value<'_>) -> bool {
         self.list = Some(ListOf::Regions);
         match pd::region(value) {
-            Some(mut found) => {
-                // A masked file has a notice for the Regions that came without roles or marks.
-                found.is_masked = self.masked == Masked::Open;
-                found.has_marks |= found.is_masked;
-                found.file_of_pd = u32::try_from(self.all.files.len() - 1).ok();
-                self.all.regions.push(found);
+            Some(mut parsed) => {
+                // A masked file stores a problem of its own for Regions that lacked a peer status.
+                parsed.is_masked = self.masked == Masked::Open;
+                parsed.has_marks |= parsed.is_masked;
+                parsed.file_of_pd = u32::try_from(self.all.files.len() - 1).ok();
+                self.all.regions.push(parsed);
             }
             None => self.note_unreadable_value(ListOf::Regions, value),
         }
@@ -142,6 +165,7 @@ impl File<'_> {
         true
     }
 
+    /// Notes an unreadable entry, and the damage if a number in it has an exponent.
     fn note_unreadable_value(&mut self, list: ListOf, value: Value<'_>) {
         self.note_unreadable(list, value.line());
         if value.words().any(units::has_exponent) {
@@ -149,13 +173,14 @@ impl File<'_> {
         }
     }
 
-    /// One that stands alone and has no end was cut from the output of a command.
+    /// Notes a cut if a top-level entry has no end, because more entries may have followed.
     fn may_go_on(&mut self, value: Value<'_>) {
         if value.is_outermost() && !value.is_whole() {
             self.note_cut(value.line());
         }
     }
 
+    /// Adds a store from PD's JSON, or from a row of `tikv_store_status` that was saved as JSON.
     fn store(&mut self, value: Value<'_>) -> bool {
         if value.get("store_state_name").is_some() {
             return self.json_row(value);
@@ -171,58 +196,75 @@ impl File<'_> {
         true
     }
 
-    /// The object around a list, whose elements were taken before.
+    /// Handles the object around a list of stores or Regions, whose elements were offered before.
+    /// Notes if the list is cut, or has fewer entries than its `count` says.
     fn list(&mut self, value: Value<'_>) -> bool {
-        let names = [
+        let count = value.get("count").and_then(Value::number);
+        // Go prints an empty list as `null`, so only the count shows it.
+        let mut is_list = count == Some(0);
+        if is_list && self.is_tombstone_answer(value) {
+            self.all.snapshot.has_tombstones = true;
+        }
+
+        let lists = [
             ("stores", ListOf::Stores),
             ("regions", ListOf::Regions),
             ("region_infos", ListOf::Regions),
         ];
-        let count = value.get("count").and_then(Value::number);
-        let mut is_list = count == Some(0);
-        // Go prints an empty list as `null`. It is taken for that of `store check Tombstone`,
-        // unless it is known to be that of another state.
-        let others = ["offline", "down", "disconnected", "state=1"];
-        self.all.snapshot.has_tombstones |= is_list
-            && value.children().any(|member| member.name() == b"stores")
-            && self.masked == Masked::No
-            && (self.origin.says("tomb") || !others.iter().any(|state| self.origin.says(state)));
-        for (name, of) in names {
+        for (name, kind) in lists {
             let Some(list) = value.get(name).filter(|list| list.text().is_none()) else { continue };
             is_list = true;
-            self.list = Some(of);
-            if of == ListOf::Stores {
+            self.list = Some(kind);
+            if kind == ListOf::Stores {
                 self.store_list(list, count);
             }
-            let (place, read) = (self.place(value.line()), list.len());
-            match count {
-                Some(count) if read < count => {
-                    let problem = Problem::CountTooHigh { of, place, count, read };
-                    self.too_short.entry(of).or_insert(problem);
-                }
-                Some(_) | None if !list.is_whole() => self.note_cut(value.line()),
-                Some(_) | None => {}
+
+            let read = list.len();
+            if let Some(count) = count
+                && read < count
+            {
+                let place = self.place(value.line());
+                let problem = Problem::CountTooHigh { of: kind, place, count, read };
+                self.too_short.entry(kind).or_insert(problem);
+            } else if !list.is_whole() {
+                self.note_cut(value.line());
             }
         }
         is_list
     }
 
-    /// Notes whether a list can be that of all stores. Entries that are left in it were not read.
-    fn store_list(&mut self, list: Value<'_>, count: Option<u64>) {
-        let mut is_whole = list.is_whole() && count.is_none_or(|count| count <= list.len());
-        for entry in list.children().filter(|entry| entry.text().is_none() && entry.is_whole()) {
-            self.note_unreadable_value(ListOf::Stores, entry);
-            is_whole = false;
-        }
-        let List { has_store_up, has_tombstone, .. } = std::mem::take(&mut self.current);
-        self.all.stores.has_whole_list |= has_store_up && is_whole;
-        self.all.snapshot.has_tombstones |= has_tombstone && is_whole && self.masked == Masked::No;
+    /// Whether an answer with the count 0 is taken for that of `store check Tombstone`. Any empty
+    /// list of stores is, unless its command or file names another state.
+    fn is_tombstone_answer(&self, value: Value<'_>) -> bool {
+        let other_states = ["offline", "down", "disconnected", "state=1"];
+        let names_other_state = other_states.iter().any(|state| self.origin.says(state));
+        value.children().any(|member| member.name() == b"stores")
+            && self.masked == Masked::No
+            && (self.origin.says("tomb") || !names_other_state)
     }
 
+    /// Notes whether a list can be that of all stores, or of all Tombstones. Entries that are still
+    /// in it were not consumed, and so are unreadable.
+    fn store_list(&mut self, list: Value<'_>, count: Option<u64>) {
+        let mut is_complete = list.is_whole() && count.is_none_or(|count| count <= list.len());
+        for entry in list.children().filter(|entry| entry.text().is_none() && entry.is_whole()) {
+            self.note_unreadable_value(ListOf::Stores, entry);
+            is_complete = false;
+        }
+
+        let List { has_store_up, has_tombstone, .. } = std::mem::take(&mut self.current);
+        self.all.stores.has_whole_list |= has_store_up && is_complete;
+        self.all.snapshot.has_tombstones |=
+            has_tombstone && is_complete && self.masked == Masked::No;
+    }
+
+    /// Adds an element of tikv-ctl's `region_infos`: a Region as one store knows it, and its log.
     fn replica(&mut self, value: Value<'_>) -> bool {
         self.list = Some(ListOf::Regions);
+        if tikv_ctl::is_empty(value) {
+            return true;
+        }
         match tikv_ctl::replica(value) {
-            _ if tikv_ctl::is_empty(value) => {}
             Some(replica) => {
                 self.dump.add(&replica);
                 self.all.regions.push(Found { has_marks: false, ..replica.found });
@@ -232,21 +274,27 @@ impl File<'_> {
         true
     }
 
-    /// A rule, or a group of rules.
+    /// Adds a placement rule, or the settings of a rule group.
     fn rule(&mut self, value: Value<'_>) -> bool {
         if let Some(rule) = pd::rule(value) {
             self.list = Some(ListOf::Rules);
             // The rules in the `rule-fits` of a Region are only those that apply to it.
-            self.current.rules.extend(value.get("rule").is_none().then(|| rule.clone()));
+            if value.get("rule").is_none() {
+                self.current.rules.push(rule.clone());
+            }
             self.all.rules.add(rule);
             self.may_go_on(value);
             return true;
         }
+
+        // These fields show a rule that could not be parsed, and not a group.
         if ["role", "start_key", "count"].iter().any(|field| value.get(field).is_some()) {
             self.note_unreadable_value(ListOf::Rules, value);
             return true;
         }
+
         let Some(group) = pd::rule_group(value) else { return false };
+        // Rules that are still in the group were not consumed, and so are lost.
         let is_cut = |rules: Value<'_>| !rules.is_whole() || rules.children().next().is_some();
         if value.get("rules").is_some_and(is_cut) {
             self.list = Some(ListOf::Rules);
@@ -256,6 +304,7 @@ impl File<'_> {
         true
     }
 
+    /// Collects a PD member. The members count only if their answer turns out to be complete.
     fn pd_member(&mut self, value: Value<'_>) -> bool {
         let Some(member) = Member::read(value) else {
             // Without this member, the others could seem to be a majority.
@@ -266,7 +315,7 @@ impl File<'_> {
         true
     }
 
-    /// The object around the members of PD, which were taken before.
+    /// Handles the object around the PD members, which were consumed before.
     fn pd_members(&mut self, _: Value<'_>) -> bool {
         !self.current.members.is_empty()
     }
@@ -277,10 +326,13 @@ impl File<'_> {
         true
     }
 
-    /// A line of a stage whose beginning was cut.
+    /// Keeps a `demotes peers` line of a recovery stage whose beginning was cut. Such lines are
+    /// collected in a stage without a title.
     fn recovery_line(&mut self, value: Value<'_>) -> bool {
-        let line = value.string().filter(|line| line.contains(" demotes peers "));
-        let Some(line) = line.filter(|_| value.is_whole()) else { return false };
+        let Some(line) = value.string() else { return false };
+        if !value.is_whole() || !line.contains(" demotes peers ") {
+            return false;
+        }
         if self.recovery.last().is_none_or(|stage| !stage.info.is_empty()) {
             self.recovery.push(RecoveryStage::default());
         }
@@ -288,41 +340,45 @@ impl File<'_> {
         true
     }
 
-    /// A row of an SQL result as an object.
+    /// Handles a row of an SQL result that was saved as a JSON object, with a member per column.
     fn json_row(&mut self, value: Value<'_>) -> bool {
         let name = |member: Value<'_>| String::from_utf8_lossy(member.name()).into_owned();
         let cell = |member: Value<'_>| match member.string() {
-            // This text is JSON itself, whose line breaks are no control characters in a name.
+            // This string is JSON itself, so its line breaks must not be replaced.
             Some(_) if member.name().eq_ignore_ascii_case(b"label") => {
                 String::from_utf8_lossy(member.text().unwrap_or_default()).into_owned()
             }
             Some(text) => text,
             None => member.to_json().to_string(),
         };
-        let members = || value.children().filter(|member| member.is_whole());
-        let (columns, cells): (Vec<_>, Vec<_>) = members().map(|it| (name(it), cell(it))).unzip();
+
+        let complete_members = || value.children().filter(|member| member.is_whole());
+        let (columns, cells): (Vec<_>, Vec<_>) =
+            complete_members().map(|member| (name(member), cell(member))).unzip();
         let cells: Vec<&str> = cells.iter().map(String::as_str).collect();
         let row = PrintedRow { columns: &columns, cells: &cells };
         if !self.row(row, value.line()) {
             return false;
         }
+
         self.current.has_rows = true;
         self.note_replicas(row);
-        if !value.is_whole()
-            || !value.has_beginning()
-            || members().count() < value.children().count()
-        {
+        let has_cut_member = complete_members().count() < value.children().count();
+        if !value.is_whole() || !value.has_beginning() || has_cut_member {
             self.note_cut(value.line());
         }
         true
     }
 
-    /// A line that only masked files have.
+    /// Handles a line `{"regionscope": ...}`, which only masked files have.
     fn mark(&mut self, value: Value<'_>) -> bool {
-        let mark = value.get("regionscope").filter(|_| value.is_whole() && value.is_outermost());
-        let Some(mark) = mark else { return false };
+        if !value.is_whole() || !value.is_outermost() {
+            return false;
+        }
+        let Some(metadata) = value.get("regionscope") else { return false };
+
         let snapshot = &mut self.all.snapshot;
-        match serde_json::from_value(mark.to_json()) {
+        match serde_json::from_value(metadata.to_json()) {
             Ok(Mark::Format(FIRST_MARKED..=FORMAT)) => self.masked = Masked::Open,
             Ok(Mark::Format(_)) => {
                 self.masked = Masked::Newer;
@@ -330,27 +386,39 @@ impl File<'_> {
                 return false;
             }
             Ok(Mark::Notice(problem)) => snapshot.problems.push(problem),
-            Ok(Mark::Sighting(sighting)) => snapshot.sightings.extend(sighting.read()),
-            Ok(Mark::End(end)) if self.masked == Masked::Open => {
-                snapshot.has_tombstones |= end.has_tombstones;
-                snapshot.has_tiflash_replicas |= end.has_tiflash_replicas;
-                snapshot.has_all_rules |= end.has_all_rules;
-                snapshot.logs_read += end.logs_read as usize;
-                snapshot.shows_pd_leader |= end.shows_pd_leader;
-                for (id, state) in &end.nodes {
-                    snapshot.nodes.extend(pd::store_status(state).map(|it| (id.clone(), it)));
-                }
-                let health =
-                    end.pd_members.into_iter().map(|(id, it)| Member::Started(id, Some(it)));
-                let listed = end.listed_pd_members.into_iter().map(|id| Member::Started(id, None));
-                let unstarted = end.unstarted_pd_members.into_iter().map(Member::Unstarted);
-                health.chain(listed).chain(unstarted).for_each(|it| self.all.members.add(it));
-                self.all.settings.add(end.settings);
-                self.masked = Masked::No;
-            }
-            // The beginning was cut, and with it the notices.
+            Ok(Mark::Sighting(stored)) => snapshot.sightings.extend(stored.read()),
+            Ok(Mark::End(end)) if self.masked == Masked::Open => self.end_masked_file(*end),
+            // An end line without a format line means that the beginning was cut, and with it the
+            // stored problems.
             Ok(Mark::End(_)) | Err(_) => self.note_unreadable(ListOf::Regions, value.line()),
         }
         true
+    }
+
+    /// Adds the facts that a masked file stores in its end line.
+    fn end_masked_file(&mut self, end: End) {
+        let snapshot = &mut self.all.snapshot;
+        snapshot.has_tombstones |= end.has_tombstones;
+        snapshot.has_tiflash_replicas |= end.has_tiflash_replicas;
+        snapshot.has_all_rules |= end.has_all_rules;
+        snapshot.logs_read += end.logs_read as usize;
+        snapshot.shows_pd_leader |= end.shows_pd_leader;
+        for (node, state) in end.nodes {
+            if let Some(status) = pd::store_status(&state) {
+                snapshot.nodes.insert(node, status);
+            }
+        }
+
+        for (address, is_up) in end.pd_members {
+            self.all.members.add(Member::Started(address, Some(is_up)));
+        }
+        for address in end.listed_pd_members {
+            self.all.members.add(Member::Started(address, None));
+        }
+        for id in end.unstarted_pd_members {
+            self.all.members.add(Member::Unstarted(id));
+        }
+        self.all.settings.add(end.settings);
+        self.masked = Masked::No;
     }
 }

@@ -1,4 +1,7 @@
-//! Turns a run into the text of a lesson.
+//! Turns a run into the text of a lesson. A [`LessonDraft`] is the content of the author's form:
+//! the run's commands as steps, of which the later ones become the exercise's solution. `renumber`
+//! makes its store IDs vary between learners, and `stored` saves the form. Start reading at
+//! [`LessonDraft::from_run`].
 
 mod renumber;
 mod stored;
@@ -13,7 +16,7 @@ use text::Lang;
 
 use crate::check::play;
 
-/// A lesson in the making. Its texts are in one language.
+/// An unfinished lesson. Its texts are in one language.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Draft {
     /// The ID of the scenario. Characters that an ID cannot have are replaced.
@@ -21,15 +24,15 @@ pub struct Draft {
     pub title: String,
     pub lang: Lang,
     pub release: Release,
-    /// The commands with which the playground had prepared the cluster. They are lines of the
-    /// first step.
+    /// The commands of the playground's warm-up. They are also lines of the first step.
     pub set_up: Vec<SetUp>,
     /// One step for each command of the run.
     pub steps: Vec<DraftStep>,
-    /// The steps from this one on are the solution, and are not shown.
+    /// The index of the first step that belongs to the solution, and is hidden from learners.
     pub task_from: usize,
+    /// The title of the exercise.
     pub task: String,
-    /// Hints, one a line.
+    /// Hints, one per line.
     pub hint: String,
     /// The goals, as lines of a scenario file.
     pub goals: Vec<String>,
@@ -37,11 +40,11 @@ pub struct Draft {
     pub varies: bool,
     /// Whether learners click or type.
     pub input: InputMode,
-    /// The lines with the seed and the cluster.
+    /// The lines of the scenario file that give the seed and the cluster.
     cluster: String,
 }
 
-/// A command that the author did not give.
+/// A command of the warm-up, which the author did not issue.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SetUp {
     pub line: String,
@@ -51,47 +54,27 @@ pub struct SetUp {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DraftStep {
-    /// Its name; if empty, the step is named after its first line.
+    /// If empty, the step is named after its first line.
     pub title: String,
     /// The author's explanation.
     pub text: String,
-    /// Its commands and waits.
+    /// The commands and waits, as lines of a scenario file.
     pub lines: Vec<String>,
 }
 
 impl Draft {
-    /// A draft of one cluster of a run. Refused commands are left out, and the time between
-    /// commands becomes waits of whole seconds. The task begins with the first command that was not
-    /// part of a step.
+    /// A draft of one cluster of a run, without texts or goals.
     pub fn of(run: &Run, id: &str) -> Draft {
-        let world = chosen_world(run);
-        let (mut steps, mut task_from) = (vec![DraftStep::default()], None);
-        let (mut now, mut origin) = (Millis::ZERO, None);
-        let is_kept =
-            |outcome: &Option<Outcome>| matches!(outcome, Some(Outcome::Done | Outcome::Asked));
-        for issued in run.issued().iter().filter(|issued| is_kept(&issued.outcomes[world])) {
-            let last = steps.last_mut().expect("there is a first step");
-            last.wait(issued.at.since(now));
-            let is_own =
-                issued.origin == Origin::Console && issued.outcomes[world] == Some(Outcome::Done);
-            let is_next = issued.origin.step().is_some_and(|step| origin != Some(step));
-            if (is_own || is_next) && !last.lines.is_empty() {
-                steps.push(DraftStep::default());
-            }
-            if is_own {
-                task_from.get_or_insert(steps.len() - 1);
-            }
-            steps.last_mut().expect("there is a first step").lines.push(issued.request.to_string());
-            (now, origin) = (issued.at, issued.origin.step());
-        }
-        steps.last_mut().expect("there is a first step").wait(run.now().since(now));
+        let cluster_index = chosen_world(run);
+        let (steps, solution_start) = recorded_steps(run, cluster_index);
+        let release = run.record().worlds[cluster_index].release;
         Draft {
             id: id.to_owned(),
             title: String::new(),
             lang: Lang::En,
-            release: run.record().worlds[world].0.unwrap_or(run.scenario().releases[0]),
+            release: release.unwrap_or(run.scenario().releases[0]),
             set_up: set_up(run.scenario()),
-            task_from: task_from.unwrap_or(steps.len() - 1),
+            task_from: solution_start,
             steps,
             task: String::new(),
             hint: String::new(),
@@ -102,35 +85,39 @@ impl Draft {
         }
     }
 
-    /// The conditions that the solution brings about, and those that it keeps. A task needs at
-    /// least one of the first. This plays the draft.
+    /// Plays the draft to suggest goals. Returns the conditions that the solution makes true, and
+    /// those that hold both before and after it. An exercise needs at least one of the first kind.
     pub fn goals_by_change(&self) -> (Vec<Check>, Vec<Check>) {
         let plain = Draft { varies: false, goals: Vec::new(), ..self.clone() };
         let Ok(scenario) = Scenario::parse("", &plain.text()) else { return Default::default() };
-        let start = Run::at_task(scenario.clone());
-        let solution = scenario.solution().map(|step| &scenario.steps[step]);
-        let end = solution.map(|solution| play(&scenario, solution));
-        let end = &end.as_ref().unwrap_or(&start).worlds()[0].cluster;
-        let is_so = |check: &Check, cluster| holds(&check.condition, cluster) == check.holds;
-        let true_ones = candidates(end).into_iter().filter(|check| is_so(check, end));
-        true_ones.partition(|check| !is_so(check, &start.worlds()[0].cluster))
+
+        let start_run = Run::at_task(scenario.clone());
+        let solved_run = scenario.solution().map(|index| play(&scenario, &scenario.steps[index]));
+        let before = &start_run.worlds()[0].cluster;
+        let after = &solved_run.as_ref().unwrap_or(&start_run).worlds()[0].cluster;
+
+        let is_satisfied = |check: &Check, cluster| holds(&check.condition, cluster) == check.holds;
+        let true_after = candidates(after).into_iter().filter(|check| is_satisfied(check, after));
+        true_after.partition(|check| !is_satisfied(check, before))
     }
 
-    /// The steps without the set-up that the author has not asked for.
+    /// The steps without the warm-up commands that the author has not chosen to keep.
     pub fn kept_steps(&self) -> Vec<DraftStep> {
         let mut steps = self.steps.clone();
-        let is_dropped = |line: &str| self.set_up.iter().any(|it| it.line == line && !it.is_kept);
+        let is_dropped =
+            |line: &str| self.set_up.iter().any(|command| command.line == line && !command.is_kept);
         if let Some(first) = steps.first_mut() {
             first.lines.retain(|line| !is_dropped(line));
         }
         steps
     }
 
-    /// The scenario file.
+    /// Prints the draft as a scenario file.
     pub fn text(&self) -> String {
         let steps = self.kept_steps();
         let (shown, solution) = steps.split_at(self.task_from.min(steps.len()));
         let id = self.id.to_lowercase().replace(|c: char| !c.is_ascii_alphanumeric(), "-");
+
         let mut out = format!("scenario {}\n", if id.is_empty() { "my-lesson" } else { &id });
         out += &self.prose("title", &self.title);
         if self.input == InputMode::Commands {
@@ -138,26 +125,36 @@ impl Draft {
         }
         out += &format!("releases {}\n", self.release.name());
         out += &self.cluster;
+
         for step in shown {
             out += "\nstep\n";
             out += &self.prose("title", &step.title);
             out += &self.prose("text", &step.text);
             out += &indented(&step.lines);
         }
+
         out += "\nexercise\n";
-        out += &self
-            .prose("title", if self.task.trim().is_empty() { &self.title } else { &self.task });
+        let task = if self.task.trim().is_empty() { &self.title } else { &self.task };
+        out += &self.prose("title", task);
         out += &self.prose("hint", &self.hint);
         out += &indented(&self.goals);
+
+        // The remaining steps are merged into one solution.
         if !solution.is_empty() {
             out += "\nsolution\n";
-            solution.iter().for_each(|step| out += &self.prose("text", &step.text));
-            solution.iter().for_each(|step| out += &indented(&step.lines));
+            for step in solution {
+                out += &self.prose("text", &step.text);
+            }
+            for step in solution {
+                out += &indented(&step.lines);
+            }
         }
+
         if self.varies { renumber::with_varied_stores(&out) } else { out }
     }
 
-    /// Each line gets the keyword, so that no text can become a command.
+    /// Formats the author's text as `KEYWORD LANGUAGE TEXT` lines. Every line gets the keyword, so
+    /// that no text can become a command.
     fn prose(&self, keyword: &str, text: &str) -> String {
         let language = if self.lang == Lang::Zh { "zh" } else { "en" };
         let lines = text.split(['\n', '\r']).map(|line| line.replace(char::is_control, " "));
@@ -167,6 +164,7 @@ impl Draft {
 }
 
 impl DraftStep {
+    /// Appends a wait, rounded up to whole seconds, unless `ms` is zero.
     fn wait(&mut self, ms: u64) {
         if 0 < ms {
             self.lines.push(format!("wait {}", Span(ms.next_multiple_of(SECOND))));
@@ -174,22 +172,65 @@ impl DraftStep {
     }
 }
 
+/// Groups what happened in one cluster of a run into steps. A new step begins at each step of the
+/// scenario, and at each command that the author typed. Refused commands are left out, and the time
+/// between requests becomes waits.
+///
+/// Also returns the index at which the solution begins: the step of the author's first command, or
+/// else the last step.
+fn recorded_steps(run: &Run, cluster_index: usize) -> (Vec<DraftStep>, usize) {
+    let mut steps = Vec::new();
+    let mut current = DraftStep::default();
+    let mut solution_start = None;
+    let mut previous_at = Millis::ZERO;
+    let mut previous_scenario_step = None;
+    for issued in run.issued() {
+        let outcome = &issued.outcomes[cluster_index];
+        if !matches!(outcome, Some(Outcome::Done | Outcome::Asked)) {
+            continue;
+        }
+        current.wait(issued.at.since(previous_at));
+
+        let is_typed_command = issued.origin == Origin::Console && *outcome == Some(Outcome::Done);
+        let scenario_step = issued.origin.step();
+        let begins_scenario_step =
+            scenario_step.is_some() && scenario_step != previous_scenario_step;
+        if (is_typed_command || begins_scenario_step) && !current.lines.is_empty() {
+            steps.push(std::mem::take(&mut current));
+        }
+        if is_typed_command {
+            solution_start.get_or_insert(steps.len());
+        }
+
+        current.lines.push(issued.request.to_string());
+        previous_at = issued.at;
+        previous_scenario_step = scenario_step;
+    }
+    current.wait(run.now().since(previous_at));
+
+    let solution_start = solution_start.unwrap_or(steps.len());
+    steps.push(current);
+    (steps, solution_start)
+}
+
 fn indented(lines: &[String]) -> String {
     lines.iter().map(|line| format!("    {line}\n")).collect()
 }
 
-/// The cluster that a draft is made of. The playground shows a faulty release beside its fix
-/// without being asked to, and a lesson must not get the faults from that.
+/// The index of the cluster that a draft is made from: normally the first. By default, the
+/// playground and the other starter scenarios show a faulty release beside its fix. The author did
+/// not choose that fault, so the draft then takes the last cluster.
 fn chosen_world(run: &Run) -> usize {
-    let (scenario, worlds) = (run.scenario(), &run.record().worlds);
-    let is_offered = scenario.warm_up().is_some()
-        || library::clusters().any(|(cluster, _)| cluster == scenario.id);
-    let releases = worlds.iter().map(|(release, _)| *release);
-    let is_default = releases.eq(scenario.releases.into_iter().map(Some));
-    if is_offered && is_default { worlds.len() - 1 } else { 0 }
+    let scenario = run.scenario();
+    let clusters = &run.record().worlds;
+    let is_starter =
+        scenario.warm_up().is_some() || library::clusters().any(|(id, _)| id == scenario.id);
+    let releases = clusters.iter().map(|config| config.release);
+    let has_default_releases = releases.eq(scenario.releases.into_iter().map(Some));
+    if is_starter && has_default_releases { clusters.len() - 1 } else { 0 }
 }
 
-/// The commands of a scenario's warm-up, none of them kept.
+/// The commands of a scenario's warm-up (its first step), all marked as not kept.
 fn set_up(scenario: &Scenario) -> Vec<SetUp> {
     if scenario.warm_up().is_none() {
         return Vec::new();
@@ -199,9 +240,9 @@ fn set_up(scenario: &Scenario) -> Vec<SetUp> {
     commands.map(|command| SetUp { line: command.to_string(), is_kept: false }).collect()
 }
 
-/// The head and cluster of the run's scenario, as the file of a lesson needs them.
+/// The lines of a scenario file for the run's seed and initial cluster.
 fn cluster_lines(run: &Run) -> String {
-    let bare = Scenario {
+    let setup_only = Scenario {
         title: Text::default(),
         opening: Text::default(),
         seed: run.seed(),
@@ -214,14 +255,14 @@ fn cluster_lines(run: &Run) -> String {
         expectations: Vec::new(),
         ..run.scenario().clone()
     };
-    let line = |line: &str| match line.split(' ').next() {
-        Some("scenario" | "end" | "releases") => String::new(),
-        _ => format!("{line}\n"),
-    };
-    bare.to_string().lines().map(line).collect()
+
+    // The draft writes its own ID and release, and takes the default end.
+    let is_kept =
+        |line: &&str| !matches!(line.split(' ').next(), Some("scenario" | "end" | "releases"));
+    setup_only.to_string().lines().filter(is_kept).map(|line| format!("{line}\n")).collect()
 }
 
-/// Conditions that an author may want as goals, whether they hold or not.
+/// Conditions that an author may want as goals, whether or not they hold in `cluster`.
 fn candidates(cluster: &Cluster) -> Vec<Check> {
     let mut conditions = Vec::new();
     for store in cluster.stores().map(|store| store.id()) {
@@ -235,20 +276,28 @@ fn candidates(cluster: &Cluster) -> Vec<Check> {
             Condition::Within(Measure::Leaders(store), Bound::AtMost(0)),
         ]);
     }
+
     for table in cluster.tidb().tables().map(|table| table.name.clone()) {
         conditions.push(Condition::Writable(table.clone()));
         conditions.push(Condition::Available(table.clone()));
         for measure in [Measure::Replicas(table.clone()), Measure::Zones(table)] {
-            let count = measured(&measure, cluster).filter(|count| 1 < *count);
-            conditions.extend(count.map(|count| Condition::Within(measure, Bound::AtLeast(count))));
+            if let Some(count) = measured(&measure, cluster)
+                && count > 1
+            {
+                conditions.push(Condition::Within(measure, Bound::AtLeast(count)));
+            }
         }
     }
+
     conditions.extend([
         Condition::AllLed,
         Condition::RecoveryFinished,
         Condition::Within(Measure::EvictedStores, Bound::AtMost(0)),
     ]);
-    let wanted = conditions.into_iter().map(|condition| (true, condition));
-    let all = wanted.chain([(false, Condition::DeadPeers { at_least: 1 })]);
-    all.map(|(holds, condition)| Check { number: 0, holds, condition }).collect()
+
+    let check = |holds, condition| Check { number: 0, holds, condition };
+    let mut checks: Vec<Check> =
+        conditions.into_iter().map(|condition| check(true, condition)).collect();
+    checks.push(check(false, Condition::DeadPeers { at_least: 1 }));
+    checks
 }

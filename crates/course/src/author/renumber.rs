@@ -1,4 +1,5 @@
-//! Replaces the store IDs and addresses in a draft by names that vary.
+//! Replaces the store IDs and addresses in a draft's scenario file by placeholders such as `{S3}`,
+//! so that each learner's variant has other IDs.
 
 use commands::words::List;
 use sim::sorted::SortedSet;
@@ -6,31 +7,33 @@ use sim::sorted::SortedSet;
 /// How far the IDs of a variant can lie beyond the author's.
 const SHIFTS: u64 = 90;
 
-/// The draft with `{S3}` for store 3, and a `vary` line. Variant 0 has the author's IDs. The others
-/// keep their order and neighbours, so a store that a learner adds gets the expected ID.
+/// Rewrites the draft with `{S3}` for store 3, and adds a `vary` line. Variant 0 has the author's
+/// IDs. Other variants keep their order and adjacency, so that a store which a learner adds gets
+/// the expected ID.
 pub(super) fn with_varied_stores(draft: &str) -> String {
-    let stores = Vec::from_iter(draft.lines().filter_map(declared));
-    let ids: SortedSet<u64> = stores.iter().flat_map(|(ids, _)| ids).copied().collect();
-    let Some(last) = ids.last() else { return draft.to_owned() };
-    let names = Vec::from_iter(ids.iter().map(|id| format!("S{id}")));
-    let (own, more) = (Vec::from_iter(&ids), format!("{}..{}", last + 1, last + SHIFTS));
-    let mut vary = Some(format!("vary {} from {},{more} in a row\n", List(&names), List(&own)));
+    let store_lines: Vec<StoreLine<'_>> = draft.lines().filter_map(declared).collect();
+    let ids: SortedSet<u64> = store_lines.iter().flat_map(|line| &line.ids).copied().collect();
+    let Some(max_id) = ids.last() else { return draft.to_owned() };
+
+    let names: Vec<String> = ids.iter().map(|id| format!("S{id}")).collect();
+    let author_ids: Vec<&u64> = ids.iter().collect();
+    let further_ids = format!("{}..{}", max_id + 1, max_id + SHIFTS);
+    let mut vary_line =
+        Some(format!("vary {} from {},{further_ids} in a row\n", List(&names), List(&author_ids)));
 
     let mut out = String::new();
     for line in draft.lines() {
-        out.extend(vary.take_if(|_| line.starts_with("seed ")));
-        let mut copied = 0;
-        for (at, number) in numbers(line) {
-            if number.parse().is_ok_and(|id| ids.contains(&id)) && is_store(line, at) {
-                out.extend([&line[copied..at], "{S", number, "}"]);
-                copied = at + number.len();
-            }
+        if line.starts_with("seed ")
+            && let Some(vary_line) = vary_line.take()
+        {
+            out.push_str(&vary_line);
         }
-        out.extend([&line[copied..], "\n"]);
+        push_with_placeholders(&mut out, line, &ids);
     }
+
     // TiUP names a store by its address, so that has to vary too.
-    for (ids, address) in stores {
-        if let ([id], Some((engine, address))) = (ids.as_slice(), address) {
+    for StoreLine { ids, engine, address } in store_lines {
+        if let ([id], Some(address)) = (ids.as_slice(), address) {
             let port = address.rsplit(':').next().unwrap_or_default();
             out = replace_word(&out, address, &format!("{engine}-{{S{id}}}:{port}"));
         }
@@ -38,73 +41,109 @@ pub(super) fn with_varied_stores(draft: &str) -> String {
     out
 }
 
-/// A store's engine and address.
-type Address<'a> = (&'a str, &'a str);
+/// Appends `line` to `out`, with `{S3}` wherever the number 3 refers to one of `store_ids`.
+fn push_with_placeholders(out: &mut String, line: &str, store_ids: &SortedSet<u64>) {
+    let mut copied_until = 0;
+    for (offset, number) in numbers(line) {
+        if number.parse().is_ok_and(|id| store_ids.contains(&id)) && is_store(line, offset) {
+            out.extend([&line[copied_until..offset], "{S", number, "}"]);
+            copied_until = offset + number.len();
+        }
+    }
+    out.extend([&line[copied_until..], "\n"]);
+}
 
-/// The stores of a `store` or `add store` line. PD chooses the IDs of all others.
-fn declared(line: &str) -> Option<(Vec<u64>, Option<Address<'_>>)> {
+/// A `store` or `add store` line. PD chooses the IDs of stores that have no such line.
+struct StoreLine<'a> {
+    ids: Vec<u64>,
+    engine: &'a str,
+    address: Option<&'a str>,
+}
+
+/// Parses `store IDS ENGINE … [address ADDRESS]`, or the `add store` command of the same form.
+fn declared(line: &str) -> Option<StoreLine<'_>> {
     let mut words = line.strip_prefix("store ").or(line.strip_prefix("    add store "))?.split(' ');
     let ids = words.next()?.split(',').filter_map(|id| id.parse().ok()).collect();
     let engine = words.next()?;
-    Some((ids, words.skip_while(|word| *word != "address").nth(1).map(|at| (engine, at))))
+    let address = words.skip_while(|word| *word != "address").nth(1);
+    Some(StoreLine { ids, engine, address })
 }
 
-/// Replaces `from` where it is not part of a longer name or number.
+/// Replaces `from` by `to` wherever it is not part of a longer name or number.
 fn replace_word(text: &str, from: &str, to: &str) -> String {
-    let (mut out, mut copied) = (String::new(), 0);
-    for (at, _) in text.match_indices(from) {
-        let is_part = text[..at].ends_with(|c: char| c.is_ascii_alphanumeric() || ".-".contains(c))
-            || text[at + from.len()..].starts_with(|c: char| c.is_ascii_digit());
-        if !is_part {
-            out.extend([&text[copied..at], to]);
-            copied = at + from.len();
+    let mut out = String::new();
+    let mut copied_until = 0;
+    for (offset, _) in text.match_indices(from) {
+        let is_inside_word = text[..offset]
+            .ends_with(|c: char| c.is_ascii_alphanumeric() || ".-".contains(c))
+            || text[offset + from.len()..].starts_with(|c: char| c.is_ascii_digit());
+        if !is_inside_word {
+            out.extend([&text[copied_until..offset], to]);
+            copied_until = offset + from.len();
         }
     }
-    out + &text[copied..]
+    out + &text[copied_until..]
 }
 
 fn is_prose(line: &str) -> bool {
     ["title ", "text ", "hint "].iter().any(|keyword| line.starts_with(keyword))
 }
 
-/// The numbers of a line that are no part of a word or an address, each with its offset.
+/// The standalone numbers in a line, each with its byte offset. Digits inside a word, an address, a
+/// version or a percentage do not count.
 fn numbers(line: &str) -> impl Iterator<Item = (usize, &str)> {
     let is_digit = |c: char| c.is_ascii_digit();
-    line.match_indices(is_digit).filter_map(move |(at, _)| {
-        let (before, rest) = line.split_at(at);
+    line.match_indices(is_digit).filter_map(move |(offset, _)| {
+        let (before, rest) = line.split_at(offset);
         let after = rest.trim_start_matches(is_digit);
-        let is_joined = before.ends_with(|c: char| c.is_ascii_alphanumeric() || ".:-_".contains(c))
+        let is_attached = before
+            .ends_with(|c: char| c.is_ascii_alphanumeric() || ".:-_".contains(c))
             || after.starts_with(|c: char| c.is_ascii_alphabetic() || c == '%')
             || after.strip_prefix('.').is_some_and(|rest| rest.starts_with(is_digit));
-        (!is_joined).then(|| (at, &rest[..rest.len() - after.len()]))
+        (!is_attached).then(|| (offset, &rest[..rest.len() - after.len()]))
     })
 }
 
-/// Whether the number at this offset names a store.
-fn is_store(line: &str, at: usize) -> bool {
-    // The earlier members of a list do not matter.
-    let before = line[..at].trim_end_matches(|c: char| c.is_ascii_digit() || c == ',');
+/// Whether the number at this byte offset of a scenario file's line refers to a store.
+fn is_store(line: &str, offset: usize) -> bool {
+    // In a list such as `1,2,3`, the words before the whole list decide.
+    let before = line[..offset].trim_end_matches(|c: char| c.is_ascii_digit() || c == ',');
     if is_prose(line) {
-        let is_list = |c: char| c.is_ascii_digit() || " ,、和与".contains(c);
-        let before = before.to_lowercase().replace(" and ", ",");
-        let word = before.trim_end_matches(is_list).trim_end_matches('s');
-        // The picture labels a store by its engine.
-        return ["store", "tikv", "tiflash"].iter().any(|name| word.ends_with(name));
+        return prose_ends_with_store(before);
     }
-    let is_member = ["voters ", "learners "].iter().any(|it| line.trim_start().starts_with(it));
-    if is_member || !line.starts_with(' ') {
+
+    // The cluster's definition is not indented, except for the peers of a Region.
+    let is_peer_list =
+        ["voters ", "learners "].iter().any(|role| line.trim_start().starts_with(role));
+    if is_peer_list || !line.starts_with(' ') {
         return before == "store "
-            || ["@", "leader ", "missing "].iter().any(|it| before.ends_with(it));
+            || ["@", "leader ", "missing "].iter().any(|marker| before.ends_with(marker));
     }
-    let line = |number: &str| {
-        let after = line[at..].trim_start_matches(|c: char| c.is_ascii_digit());
-        format!("{}{number}{after}", &line[..at])
-    };
-    // Only the grammar knows what a number means, so it reads the line with a telltale one.
-    let typed = line("987654321");
-    let as_wait = format!("wait until {}", typed.trim_start().trim_start_matches("not "));
-    let read = commands::parse(&typed).or_else(|_| commands::parse(&as_wait));
-    read.is_ok_and(|read| format!("{read:?}").contains(&format!("{:?}", sim::StoreId(987_654_321))))
+    parses_as_store_id(line, offset)
+}
+
+/// Whether a number that follows this prose names a store, as after "stores 1 and ".
+fn prose_ends_with_store(prose: &str) -> bool {
+    let is_list_char = |c: char| c.is_ascii_digit() || " ,、和与".contains(c);
+    let prose = prose.to_lowercase().replace(" and ", ",");
+    let before_list = prose.trim_end_matches(is_list_char).trim_end_matches('s');
+    // The picture labels a store by its engine, so authors do too.
+    ["store", "tikv", "tiflash"].iter().any(|noun| before_list.ends_with(noun))
+}
+
+/// Whether the number at `offset` of a command or goal is a store ID. Only the grammar knows, so
+/// this parses the line with a sentinel in place of the number, and looks for that store.
+fn parses_as_store_id(line: &str, offset: usize) -> bool {
+    const SENTINEL: u64 = 987_654_321;
+    let (before, rest) = line.split_at(offset);
+    let after = rest.trim_start_matches(|c: char| c.is_ascii_digit());
+    let probe = format!("{before}{SENTINEL}{after}");
+
+    // A goal is a condition, which parses as part of a wait.
+    let as_wait = format!("wait until {}", probe.trim_start().trim_start_matches("not "));
+    let parsed = commands::parse(&probe).or_else(|_| commands::parse(&as_wait));
+    let sentinel_store = format!("{:?}", sim::StoreId(SENTINEL));
+    parsed.is_ok_and(|request| format!("{request:?}").contains(&sentinel_store))
 }
 
 #[cfg(test)]

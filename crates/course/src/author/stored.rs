@@ -1,5 +1,5 @@
-//! A draft as text, so that its form can be opened again. Each line is a field's name and a line of
-//! its value; the lines after `step` belong to that step.
+//! Saves a lesson draft as text, so that the author's form can be opened again. Each line has a
+//! field's name and one line of its value. The lines after a `step` line belong to that step.
 
 use scenario::story::InputMode;
 use sim::Release;
@@ -8,74 +8,88 @@ use text::Lang;
 use super::{Draft, DraftStep, SetUp};
 
 impl Draft {
-    /// The form's fields. No line of the text is empty.
+    /// Serializes the draft. The result has no empty line.
     pub fn stored(&self) -> String {
         let mut out = String::new();
-        let mut put = |name: &str, value: &str| {
-            value.split('\n').for_each(|line| out += &format!("{name} {line}\n"));
+        let mut write_field = |name: &str, value: &str| {
+            for line in value.split('\n') {
+                out += &format!("{name} {line}\n");
+            }
         };
-        put("id", &self.id);
-        put("title", &self.title);
-        put("lang", self.lang.tag());
-        put("release", self.release.name());
-        put("task-from", &self.task_from.to_string());
-        put("task", &self.task);
-        put("hint", &self.hint);
-        put("varies", &self.varies.to_string());
-        put("typed", &(self.input == InputMode::Commands).to_string());
-        put("cluster", &self.cluster);
-        self.goals.iter().for_each(|goal| put("goal", goal));
-        for SetUp { line, is_kept } in &self.set_up {
-            put("set-up", &format!("{is_kept} {line}"));
+
+        write_field("id", &self.id);
+        write_field("title", &self.title);
+        write_field("lang", self.lang.tag());
+        write_field("release", self.release.name());
+        write_field("task-from", &self.task_from.to_string());
+        write_field("task", &self.task);
+        write_field("hint", &self.hint);
+        write_field("varies", &self.varies.to_string());
+        write_field("typed", &(self.input == InputMode::Commands).to_string());
+        write_field("cluster", &self.cluster);
+        for goal in &self.goals {
+            write_field("goal", goal);
         }
+        for SetUp { line, is_kept } in &self.set_up {
+            write_field("set-up", &format!("{is_kept} {line}"));
+        }
+
         for step in &self.steps {
-            put("step", "");
-            put("step-title", &step.title);
-            put("step-text", &step.text);
-            step.lines.iter().for_each(|line| put("step-line", line));
+            write_field("step", "");
+            write_field("step-title", &step.title);
+            write_field("step-text", &step.text);
+            for line in &step.lines {
+                write_field("step-line", line);
+            }
         }
         out
     }
 
-    /// Reads the text of [`Draft::stored`]. `None` if it is damaged.
+    /// Parses the text of [`LessonDraft::to_stored`]. `None` if it is damaged.
     pub fn from_stored(text: &str) -> Option<Draft> {
-        let fields = text.split('\n').map(|line| line.split_once(' ').unwrap_or((line, "")));
-        let fields = Vec::from_iter(fields);
-        let mut parts = fields.split(|(name, _)| *name == "step");
-        let head = parts.next()?;
-        let steps = Vec::from_iter(parts.map(|part| DraftStep {
-            title: value(part, "step-title"),
-            text: value(part, "step-text"),
-            lines: lines(part, "step-line"),
+        let fields: Vec<(&str, &str)> =
+            text.split('\n').map(|line| line.split_once(' ').unwrap_or((line, ""))).collect();
+        let mut sections = fields.split(|(name, _)| *name == "step");
+        let header = sections.next()?;
+        let steps = Vec::from_iter(sections.map(|section| DraftStep {
+            title: value(section, "step-title"),
+            text: value(section, "step-text"),
+            lines: lines(section, "step-line"),
         }));
-        let set_up = lines(head, "set-up").into_iter().map(|stored| {
+
+        let set_up = lines(header, "set-up").into_iter().map(|stored| {
             let (is_kept, line) = stored.split_once(' ')?;
             Some(SetUp { line: line.to_owned(), is_kept: is_kept.parse().ok()? })
         });
-        let is_typed: bool = value(head, "typed").parse().ok()?;
+        let is_typed: bool = value(header, "typed").parse().ok()?;
         Some(Draft {
-            id: value(head, "id"),
-            title: value(head, "title"),
-            lang: Lang::ALL.into_iter().find(|lang| lang.tag() == value(head, "lang"))?,
-            release: Release::from_name(&value(head, "release"))?,
+            id: value(header, "id"),
+            title: value(header, "title"),
+            lang: Lang::ALL.into_iter().find(|lang| lang.tag() == value(header, "lang"))?,
+            release: Release::from_name(&value(header, "release"))?,
             set_up: set_up.collect::<Option<_>>()?,
-            task_from: value(head, "task-from").parse().ok().filter(|at| *at < steps.len())?,
+            task_from: value(header, "task-from")
+                .parse()
+                .ok()
+                .filter(|index| *index < steps.len())?,
             steps,
-            task: value(head, "task"),
-            hint: value(head, "hint"),
-            goals: lines(head, "goal"),
-            varies: value(head, "varies").parse().ok()?,
+            task: value(header, "task"),
+            hint: value(header, "hint"),
+            goals: lines(header, "goal"),
+            varies: value(header, "varies").parse().ok()?,
             input: if is_typed { InputMode::Commands } else { InputMode::Clicks },
-            cluster: value(head, "cluster"),
+            cluster: value(header, "cluster"),
         })
     }
 }
 
-fn lines(fields: &[(&str, &str)], wanted: &str) -> Vec<String> {
-    let found = fields.iter().filter(|(name, _)| *name == wanted);
-    found.map(|(_, line)| (*line).to_owned()).collect()
+/// The value on each line of the field `field_name`.
+fn lines(fields: &[(&str, &str)], field_name: &str) -> Vec<String> {
+    let matching = fields.iter().filter(|(name, _)| *name == field_name);
+    matching.map(|(_, line)| (*line).to_owned()).collect()
 }
 
-fn value(fields: &[(&str, &str)], wanted: &str) -> String {
-    lines(fields, wanted).join("\n")
+/// The value of a field, which may span several lines.
+fn value(fields: &[(&str, &str)], field_name: &str) -> String {
+    lines(fields, field_name).join("\n")
 }

@@ -1,4 +1,4 @@
-//! The cells of a class's table, for the page, the terminal and CSV.
+//! Formats the table of a class's graded answers, for the page, the terminal and CSV.
 
 use csv_core::{QuoteStyle, Terminator, WriterBuilder};
 use text::Lang;
@@ -8,7 +8,10 @@ use super::{Assessment, Row, Table};
 /// The number of columns, without the replay.
 pub const COLUMNS: usize = 9;
 
-/// The headings of [`Row::cells`].
+/// The index of the column with the learner's name.
+const NAME_COLUMN: usize = 1;
+
+/// The column headings, in the order of [`ResultRow::cells`].
 pub fn headings(lang: Lang) -> [String; COLUMNS] {
     [
         "class-number",
@@ -25,33 +28,38 @@ pub fn headings(lang: Lang) -> [String; COLUMNS] {
 }
 
 impl Row {
-    /// The result in a few words, which also tell an assisted solution from the learner's own.
+    /// The verdict's label, which also tells an assisted solution from the learner's own.
     pub fn result_text(&self, lang: Lang) -> &'static str {
         if self.is_assisted { lang.text("class-assisted") } else { self.result.text(lang) }
     }
 
+    /// The text of each column. A count that is unknown, because the answer could not be opened or
+    /// replayed, is left empty.
     pub fn cells(&self, lang: Lang) -> [String; COLUMNS] {
-        let is_read = self.result != Assessment::Unreadable;
-        let is_checked = self.result != Assessment::NotChecked;
-        let count = |count: usize| if is_read { count.to_string() } else { String::new() };
-        let harms = Vec::from_iter(self.harms.iter().map(|harm| harm.get(lang)));
+        let is_readable = self.result != Assessment::Unreadable;
+        let is_replayed = is_readable && self.result != Assessment::NotChecked;
+        let harms: Vec<&str> = self.harms.iter().map(|harm| harm.get(lang)).collect();
+
         let reason = self.reason.get(lang);
+        let remark = if !is_readable && self.line != 0 {
+            text::text!(lang, "class-bad-line", line = self.line, problem = reason)
+        } else if harms.contains(&reason) {
+            // The harm column already says it.
+            String::new()
+        } else {
+            reason.to_owned()
+        };
+
         [
             self.number.to_string(),
             self.name.clone(),
             self.exercise.get(lang).to_owned(),
             self.result_text(lang).to_owned(),
-            if is_checked { count(self.commands.len()) } else { String::new() },
-            count(self.hints),
+            if is_replayed { self.commands.len().to_string() } else { String::new() },
+            if is_readable { self.hints.to_string() } else { String::new() },
             self.duplicate_of.map(|first| first.to_string()).unwrap_or_default(),
             harms.join("; "),
-            match self.line {
-                line if !is_read && line != 0 => {
-                    text::text!(lang, "class-bad-line", line, problem = reason)
-                }
-                _ if harms.contains(&reason) => String::new(),
-                _ => reason.to_owned(),
-            },
+            remark,
         ]
     }
 }
@@ -60,44 +68,49 @@ impl Table {
     /// The table as CSV, with the commands and the replay in two more columns. `page` is the
     /// address to which `#` and a link are appended.
     pub fn csv(&self, lang: Lang, page: &str) -> String {
-        let more = ["class-typed", "class-replay"].map(|key| lang.text(key).to_owned());
-        let mut records = vec![Vec::from_iter(headings(lang).into_iter().chain(more))];
+        let extra_headings = ["class-typed", "class-replay"].map(|key| lang.text(key).to_owned());
+        let mut records = vec![Vec::from_iter(headings(lang).into_iter().chain(extra_headings))];
         for row in &self.rows {
             let mut cells = Vec::from(row.cells(lang));
-            // A spreadsheet also turns names such as `007` and `3-1` into numbers and dates.
-            if cells[1].starts_with(char::is_numeric) {
-                cells[1].insert(0, '\'');
+            // The apostrophe stops a spreadsheet from turning names such as `007` and `3-1` into
+            // numbers and dates.
+            if cells[NAME_COLUMN].starts_with(char::is_numeric) {
+                cells[NAME_COLUMN].insert(0, '\'');
             }
+            let replay_url = row.replay.as_ref().map(|link| format!("{page}#{link}"));
             cells.push(row.commands.join("\n"));
-            cells
-                .push(row.replay.as_ref().map(|link| format!("{page}#{link}")).unwrap_or_default());
+            cells.push(replay_url.unwrap_or_default());
             records.push(cells.into_iter().map(defused).collect());
         }
+
         // Excel reads a file without the byte order mark in the system's code page.
         records.iter().fold("\u{feff}".to_owned(), |csv, record| csv + &line(record))
     }
 }
 
-/// One record of a CSV file.
+/// Formats one record of a CSV file, with its line ending.
 fn line(cells: &[String]) -> String {
     let mut writer = WriterBuilder::new()
         .terminator(Terminator::CRLF)
         .quote_style(QuoteStyle::NonNumeric)
         .build();
+
     // At worst each byte is doubled, and each cell has two quotes and a separator.
     let mut bytes = vec![0; cells.iter().map(|cell| 2 * cell.len() + 4).sum()];
-    let mut end = 0;
+    let mut len = 0;
     for (index, cell) in cells.iter().enumerate() {
         if index != 0 {
-            end += writer.delimiter(&mut bytes[end..]).1;
+            let (_, written) = writer.delimiter(&mut bytes[len..]);
+            len += written;
         }
-        end += writer.field(cell.as_bytes(), &mut bytes[end..]).2;
+        let (_, _, written) = writer.field(cell.as_bytes(), &mut bytes[len..]);
+        len += written;
     }
-    end += writer.terminator(&mut bytes[end..]).1;
-    String::from_utf8_lossy(&bytes[..end]).into_owned()
+    let (_, written) = writer.terminator(&mut bytes[len..]);
+    String::from_utf8_lossy(&bytes[..len + written]).into_owned()
 }
 
-/// A cell that no spreadsheet takes for a formula.
+/// Prefixes an apostrophe if a spreadsheet would take the cell for a formula.
 fn defused(cell: String) -> String {
     let is_formula = cell.trim_start().starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠']);
     if is_formula { format!("'{cell}") } else { cell }

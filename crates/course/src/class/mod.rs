@@ -1,7 +1,9 @@
-//! The answers of a class: found in pasted text, replayed, and listed in a table.
+//! Grades the answers of a class. An *answer* is a learner's run of an exercise, as a link or file.
+//! [`find_submissions`] extracts answers from a pasted chat, and a [`ResultsTable`] replays each
+//! [`Submission`] and judges it into a [`ResultRow`]. Start reading at [`ResultsTable`].
 //!
-//! An answer is replayed in the trainer's or the library's scenario, never in its own copy. That
-//! checks the work; it cannot tell who did it.
+//! An answer is replayed in the *original* scenario, the trainer's or the library's, and never in
+//! the answer's own copy. That verifies the work, but not who did it.
 
 mod chat;
 mod export;
@@ -9,7 +11,7 @@ mod original;
 
 use std::collections::VecDeque;
 
-use scenario::{Opened, Outcome, Record, Saved, Scenario, Text};
+use scenario::{Opened, Outcome, Record, Run, Saved, Scenario, Text};
 use text::{Lang, text};
 
 use crate::course::at_line;
@@ -21,13 +23,13 @@ pub use original::Lessons;
 
 /// The [`scenario::Run::work`] that one answer may take. A lesson needs hours to use it up.
 pub const BUDGET: u64 = 3_000_000;
-/// The [`scenario::Run::work`] of one call of [`Table::work`]: about a frame of the page.
+/// The [`scenario::Run::work`] of one [`ResultsTable::work_slice`]: about one frame of the page.
 pub(crate) const SLICE: u64 = 20_000;
 
 /// One answer, before it is judged.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Submission {
-    /// Its line in the pasted text, from 1; 0 if it was not pasted.
+    /// The line number in the pasted text, from 1; 0 if the answer was not pasted.
     pub line: usize,
     /// The sender in the chat, or the name of the file.
     pub sender: String,
@@ -40,11 +42,14 @@ impl Submission {
     pub fn file(name: &str, text: &str) -> Submission {
         let opened = Opened::from_address(text)
             .unwrap_or_else(|| Opened::from_file(name, text).map_err(|file| at_line(&file.error)));
+        // The file name stands in for the sender only if the answer names no learner.
         let is_signed = opened.as_ref().is_ok_and(|opened| !opened.hand_in.learner.is_empty());
-        Submission { line: 0, sender: if is_signed { "" } else { name }.to_owned(), opened }
+        let sender = if is_signed { "" } else { name };
+        Submission { line: 0, sender: sender.to_owned(), opened }
     }
 }
 
+/// The verdict on an answer.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Assessment {
     /// The learner's commands solve the exercise.
@@ -60,7 +65,7 @@ pub enum Assessment {
 }
 
 impl Assessment {
-    /// A few words for a table.
+    /// The verdict's label in the table.
     pub fn text(self, lang: Lang) -> &'static str {
         lang.text(match self {
             Assessment::Solved => "class-solved",
@@ -75,34 +80,36 @@ impl Assessment {
 /// A judged answer.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Row {
-    /// Its position in the table, from 1.
+    /// The row's position in the table, from 1.
     pub number: usize,
     /// See [`Submission::line`].
     pub line: usize,
-    /// The name in the answer, followed by the sender's if that is another.
+    /// The learner's name in the answer, followed by the sender's if that is a different person.
     pub name: String,
     /// The title of the scenario.
     pub exercise: Text,
     pub result: Assessment,
     /// Whether it was solved after the solution had been shown, or a drill on a second attempt.
     pub is_assisted: bool,
-    /// Why it is not solved or not checked, or else how it was assisted and what is dangerous.
+    /// Why the answer is not solved or not checked. For a solved one: a warning about the repair,
+    /// and the help that was used.
     pub reason: Text,
     /// The commands that were carried out.
     pub commands: Vec<String>,
     /// The damage beyond what the exercise allows.
     pub harms: Vec<Text>,
+    /// The number of hints that the learner says were used.
     pub hints: usize,
     /// The number of the first row with the same commands at the same times.
     pub duplicate_of: Option<usize>,
-    /// A link to the run at the moment of its verdict, from `v2.` on.
+    /// A link to the run at the moment of its verdict, starting at `v2.`.
     pub replay: Option<String>,
     /// Notices on the format or an outcome that has changed.
     pub notices: Vec<Text>,
 }
 
 impl Row {
-    /// Makes a run the row's replay, unless it is too large for a link.
+    /// Sets the row's replay link to this run. Keeps the previous link if the run is too large.
     fn link_to(&mut self, scenario: &Scenario, record: &Record) {
         let saved = Saved { scenario: scenario.clone(), record: record.clone(), looked_at: None };
         if let Ok(link) = scenario::link_of_file(&saved.short_file()) {
@@ -117,12 +124,19 @@ pub struct Table {
     /// The [`scenario::Run::work`] after which an answer is given up; `None` for no limit.
     budget: Option<u64>,
     rows: Vec<Row>,
-    /// The variant and record of each answer, with the number of its row.
-    seen: Vec<(u32, Record, usize)>,
+    /// The run of each readable answer so far, for finding duplicates.
+    seen: Vec<SeenRun>,
     queue: VecDeque<Submission>,
     /// The answer that is being replayed.
     current: Option<Pending>,
     is_over_budget: bool,
+}
+
+/// The run of an earlier answer.
+struct SeenRun {
+    variant: u32,
+    record: Record,
+    row_number: usize,
 }
 
 /// A row that waits for its verdict.
@@ -138,10 +152,17 @@ impl Table {
         Table::with_budget(lessons, Some(BUDGET))
     }
 
-    /// The same with another budget, or with none.
+    /// Like [`ResultsTable::new`], with another budget or with none.
     pub fn with_budget(lessons: Lessons, budget: Option<u64>) -> Table {
-        let (rows, seen, queue) = Default::default();
-        Table { lessons, budget, rows, seen, queue, current: None, is_over_budget: false }
+        Table {
+            lessons,
+            budget,
+            rows: Vec::new(),
+            seen: Vec::new(),
+            queue: VecDeque::new(),
+            current: None,
+            is_over_budget: false,
+        }
     }
 
     /// The answers that are judged so far.
@@ -159,7 +180,7 @@ impl Table {
         self.is_over_budget
     }
 
-    /// Replays an answer and adds its row.
+    /// Replays an answer to its end, after any that are queued, and adds its row.
     pub fn add(&mut self, submission: &Submission) {
         self.enqueue(submission.clone());
         while 0 < self.waiting() {
@@ -167,7 +188,7 @@ impl Table {
         }
     }
 
-    /// Leaves an answer to [`Table::work`].
+    /// Queues an answer for [`ResultsTable::work_slice`].
     pub fn enqueue(&mut self, submission: Submission) {
         self.queue.push_back(submission);
     }
@@ -181,22 +202,24 @@ impl Table {
         }
     }
 
+    /// Starts the replay of an answer. An answer that cannot be replayed gets its row at once.
     fn begin(&mut self, Submission { line, sender, opened }: Submission) {
         let mut row = Row { number: self.rows.len() + 1, line, name: sender, ..Row::default() };
-        let begun = match &opened {
+        let prepared = match &opened {
             Ok(opened) => self.prepare(opened, &mut row),
             Err(reason) => Err((Assessment::Unreadable, reason.clone())),
         };
-        match begun {
-            Ok(replaying) => {
+        match prepared {
+            Ok(replay) => {
                 let saw_solution = opened.is_ok_and(|opened| opened.hand_in.saw_solution);
-                self.current = Some(Pending { row, replaying, saw_solution });
+                self.current = Some(Pending { row, replaying: replay, saw_solution });
             }
             Err((result, reason)) => self.rows.push(Row { result, reason, ..row }),
         }
     }
 
-    /// Fills in what the answer says of itself, and begins its replay.
+    /// Fills `row` with what the answer states, and prepares its replay in the original scenario.
+    /// If it cannot be replayed, the error is the row's verdict and the reason.
     fn prepare(&mut self, opened: &Opened, row: &mut Row) -> Result<Replaying, (Assessment, Text)> {
         let Opened { saved, hand_in, notices, outcome } = opened;
         row.name = name(&hand_in.learner, &row.name);
@@ -205,91 +228,113 @@ impl Table {
         row.notices.clone_from(notices);
         row.duplicate_of = self.first_with(saved, row.number);
         row.link_to(&saved.scenario, &saved.record);
+
         let original = self.lessons.original(&saved.scenario);
         let original = original.map_err(|reason| (Assessment::NotChecked, reason))?;
+
+        // An answer in another name's variant may have been copied from that learner.
         let is_signed = !hand_in.learner.is_empty();
         let is_own_variant = saved.scenario.variant == variant_of(&hand_in.learner);
         if original.is_personal && is_signed && !is_own_variant {
             let reason = Text::of(|lang| text!(lang, "class-other-variant"));
             return Err((Assessment::NotSolved, reason));
         }
+
         row.link_to(&original.scenario, &saved.record);
-        let replaying = Replaying::begin(original.scenario, &saved.record, outcome.clone());
-        replaying.map_err(|reason| (Assessment::NotSolved, reason))
+        Replaying::begin(original.scenario, &saved.record, outcome.clone())
+            .map_err(|reason| (Assessment::NotSolved, reason))
     }
 
+    /// Continues a replay for one slice of work. Adds the row if the replay ends, reaches a limit
+    /// of the simulation, or exceeds the budget.
     fn go_on(&mut self, mut pending: Pending) {
         let pause_at = pending.replaying.run.work() + SLICE;
-        let reason = loop {
+        let stop_reason = loop {
             match pending.replaying.step() {
                 Stepped::Going => {}
                 Stepped::Done => return self.rows.push(pending.judged()),
-                Stepped::Stopped(reason) => break reason,
+                Stepped::Stopped(stop_reason) => break stop_reason,
             }
+
             let run = &pending.replaying.run;
-            if self.budget.is_some_and(|budget| budget < run.work()) {
+            if self.budget.is_some_and(|budget| run.work() > budget) {
                 self.is_over_budget = true;
                 let minutes = run.now().0 / sim::ids::MINUTE;
                 break Text::of(|lang| text!(lang, "class-over-budget", minutes));
             }
-            if pause_at <= run.work() {
+            if run.work() >= pause_at {
                 self.current = Some(pending);
                 return;
             }
         };
-        self.rows.push(Row { result: Assessment::NotChecked, reason, ..pending.row });
+        self.rows.push(Row { result: Assessment::NotChecked, reason: stop_reason, ..pending.row });
     }
 
-    /// The earlier row with the same run. Waiting longer or signing it does not make it another.
-    fn first_with(&mut self, saved: &Saved, number: usize) -> Option<usize> {
-        let (variant, record) = (saved.scenario.variant, &saved.record);
-        let same = self.seen.iter().find(|(of, seen, _)| {
-            (*of, &seen.scenario, &seen.inputs) == (variant, &record.scenario, &record.inputs)
+    /// Remembers the run of this row, and returns the number of the first earlier row with the same
+    /// inputs. A later end or another learner's name does not make a run different.
+    fn first_with(&mut self, saved: &Saved, row_number: usize) -> Option<usize> {
+        let variant = saved.scenario.variant;
+        let record = &saved.record;
+        let duplicate = self.seen.iter().find(|seen| {
+            seen.variant == variant
+                && seen.record.scenario == record.scenario
+                && seen.record.inputs == record.inputs
         });
-        let first = same.map(|(_, _, number)| *number);
-        self.seen.push((variant, record.clone(), number));
-        first
+        let first_row = duplicate.map(|seen| seen.row_number);
+        self.seen.push(SeenRun { variant, record: record.clone(), row_number });
+        first_row
     }
 }
 
 impl Pending {
+    /// Completes the row with the verdict on the finished replay.
     fn judged(self) -> Row {
         let Pending { mut row, replaying: Replaying { run, notice, .. }, saw_solution } = self;
         row.notices.extend(notice);
         // The judge may have waited beyond the answer's end.
         row.link_to(run.scenario(), run.record());
-        let done = run.tried(0).filter(|issued| issued.outcomes[0] == Some(Outcome::Done));
-        row.commands = done.map(|issued| issued.request.to_string()).collect();
+
+        let executed = run.tried(0).filter(|issued| issued.outcomes[0] == Some(Outcome::Done));
+        row.commands = executed.map(|issued| issued.request.to_string()).collect();
         let attempt = run.attempt(0);
         let harms = attempt.iter().flat_map(|attempt| &attempt.harms);
         row.harms = harms.map(|harm| Text::of(|lang| run.explain(0, harm, lang))).collect();
-        (row.result, row.reason) = match shortcoming(&run) {
-            Some(reason) => (Assessment::NotSolved, reason),
-            None if attempt.is_some_and(|it| it.is_played) => (Assessment::Played, Text::default()),
-            None => {
-                row.is_assisted = saw_solution;
-                let is_drill = drill::is_drill(&run.scenario().id);
-                let help = if is_drill { "class-second-attempt" } else { "class-saw-solution" };
-                let mut remarks = Vec::from_iter(warning(&run));
-                if saw_solution {
-                    remarks.push(Text::of(|lang| lang.text(help).to_owned()));
-                }
-                let joined = |lang| Vec::from_iter(remarks.iter().map(|it| it.get(lang))).join(" ");
-                (Assessment::Solved, Text::of(joined))
-            }
-        };
+
+        if let Some(reason) = shortcoming(&run) {
+            row.result = Assessment::NotSolved;
+            row.reason = reason;
+        } else if attempt.is_some_and(|attempt| attempt.is_played) {
+            row.result = Assessment::Played;
+        } else {
+            row.result = Assessment::Solved;
+            row.is_assisted = saw_solution;
+            row.reason = remarks_on_solved(&run, saw_solution);
+        }
         row
     }
 }
 
-/// The learner's name, and the sender's if it is not the same person by all appearances.
+/// The remarks on a solved answer: a warning about the repair, and the help that the learner had.
+fn remarks_on_solved(run: &Run, saw_solution: bool) -> Text {
+    let mut remarks: Vec<Text> = warning(run).into_iter().collect();
+    if saw_solution {
+        let is_drill = drill::is_drill(&run.scenario().id);
+        let key = if is_drill { "class-second-attempt" } else { "class-saw-solution" };
+        remarks.push(Text::of(|lang| lang.text(key).to_owned()));
+    }
+    Text::of(|lang| remarks.iter().map(|remark| remark.get(lang)).collect::<Vec<_>>().join(" "))
+}
+
+/// The name for a row: the learner's, followed by the sender's if that seems to be another person.
+/// Two names are the same person's if one has all the words of the other.
 fn name(learner: &str, sender: &str) -> String {
-    let words = |name: &str| Vec::from_iter(name.split_whitespace().map(str::to_lowercase));
-    let (own, sent) = (words(learner), words(sender));
-    let is_part = |part: &[String], all: &[String]| part.iter().all(|word| all.contains(word));
-    if own.is_empty() {
+    let words = |name: &str| name.split_whitespace().map(str::to_lowercase).collect::<Vec<_>>();
+    let learner_words = words(learner);
+    let sender_words = words(sender);
+    let is_subset = |part: &[String], all: &[String]| part.iter().all(|word| all.contains(word));
+    if learner_words.is_empty() {
         sender.to_owned()
-    } else if is_part(&own, &sent) || is_part(&sent, &own) {
+    } else if is_subset(&learner_words, &sender_words) || is_subset(&sender_words, &learner_words) {
         learner.to_owned()
     } else {
         format!("{learner} ({sender})")

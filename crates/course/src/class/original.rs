@@ -1,4 +1,5 @@
-//! Finds the lesson that an answer belongs to.
+//! Finds the *original* of a learner's answer: the trainer's or the library's lesson that it
+//! belongs to. The answer's own copy of the scenario is not trusted: the learner can edit it.
 
 use scenario::{Scenario, Text, revision};
 
@@ -7,16 +8,16 @@ use crate::{Lesson, drill};
 /// The lessons that answers are checked against.
 #[derive(Clone, Debug)]
 pub enum Lessons {
-    /// These, and no others.
+    /// Only these lessons.
     Only(Vec<Lesson>),
-    /// These, and then all that are built in.
+    /// These lessons, and then all that are built in.
     WithLibrary(Vec<Lesson>),
 }
 
 /// The scenario in which an answer has to be replayed.
 pub(super) struct Original {
     pub(super) scenario: Scenario,
-    /// Whether the learner's name selects its variant.
+    /// Whether the learner's name selects the variant.
     pub(super) is_personal: bool,
 }
 
@@ -25,21 +26,26 @@ impl Lessons {
     /// does not suffice: people copy files, and keep several versions of one.
     ///
     /// # Errors
-    /// Why no lesson fits.
+    /// The message that says why no lesson matches.
     pub(super) fn original(&self, answered: &Scenario) -> Result<Original, Text> {
-        let (given, has_library) = match self {
-            Lessons::Only(given) => (given, false),
-            Lessons::WithLibrary(given) => (given, true),
+        let (lessons, has_library) = match self {
+            Lessons::Only(lessons) => (lessons, false),
+            Lessons::WithLibrary(lessons) => (lessons, true),
         };
-        let mut named = Vec::from_iter(given.iter().filter(|it| it.id() == answered.id).cloned());
-        named.extend(Vec::from_iter(named.iter().filter_map(Lesson::former)));
+
+        // The lessons with this ID, then their forms in version 0.1.0, then the built-in one.
+        let mut candidates: Vec<Lesson> =
+            lessons.iter().filter(|lesson| lesson.id() == answered.id).cloned().collect();
+        let former: Vec<Lesson> = candidates.iter().filter_map(Lesson::former).collect();
+        candidates.extend(former);
         if has_library {
-            named.extend(Lesson::built_in(&answered.id));
+            candidates.extend(Lesson::built_in(&answered.id));
         }
-        if let Some(original) = named.iter().find_map(|lesson| fitting(lesson, answered)) {
+        if let Some(original) = candidates.iter().find_map(|lesson| fitting(lesson, answered)) {
             return Ok(original);
         }
-        let key = if !named.is_empty() {
+
+        let key = if !candidates.is_empty() {
             "class-changed"
         } else if has_library {
             "class-unknown-exercise"
@@ -50,16 +56,19 @@ impl Lessons {
     }
 }
 
+/// The scenario of `lesson` in the answer's variant, if its cluster, commands and goals equal those
+/// of `answered`. A built-in lesson may match in any of its revisions.
 fn fitting(lesson: &Lesson, answered: &Scenario) -> Option<Original> {
     let scenario = if lesson.is_built_in() {
         revision::original(answered)?
     } else {
-        let script = revision::script(answered.clone());
-        lesson
-            .scenario(answered.variant)
-            .ok()
-            .filter(|it| revision::script(it.clone()) == script)?
+        let scenario = lesson.scenario(answered.variant).ok()?;
+        if revision::script(scenario.clone()) != revision::script(answered.clone()) {
+            return None;
+        }
+        scenario
     };
+    // The variant of a drill comes from its link, and not from a name.
     let is_personal = lesson.varies() && !drill::is_drill(lesson.id());
     Some(Original { scenario, is_personal })
 }

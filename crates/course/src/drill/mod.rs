@@ -1,4 +1,7 @@
-//! On-call drills: a seed selects a kind of fault and its variant.
+//! On-call drills. A [`Drill`] is a cluster with a hidden fault: the learner gets a *ticket* that
+//! describes the symptom, names the cause, and repairs the cluster. A [`DrillKey`] selects the kind
+//! of fault and its variant. Afterwards a [`Debrief`] compares the attempt with the known solution,
+//! and a [`DrillReview`] rates each command. Start reading at [`Drill`].
 
 mod number;
 mod review;
@@ -25,11 +28,13 @@ pub struct Debrief {
     pub flaw_of_cause: Option<Text>,
     /// Why the repair does not count; `None` if it does.
     pub flaw_of_repair: Option<Text>,
-    /// A danger that the repair has left behind. It is told whether or not the drill is passed.
+    /// A danger that the repair has left behind. It is shown whether or not the drill is passed.
     pub warning: Option<Text>,
+    /// The name of the true cause.
     pub cause: Text,
-    /// The true cause in this cluster.
+    /// How that cause affected this cluster.
     pub explanation: Text,
+    /// The learner's result.
     pub own: Score,
     /// The result of the first known solution.
     pub known: Score,
@@ -74,27 +79,36 @@ pub fn is_drill(id: &str) -> bool {
 }
 
 impl Drill {
-    pub fn new(number: Number) -> Option<Drill> {
-        Some(Drill { number, scenario: library::load_variant(number.kind(), number.seed())? })
+    /// Loads the drill that `key` selects.
+    pub fn new(key: Number) -> Option<Drill> {
+        Some(Drill { number: key, scenario: library::load_variant(key.kind(), key.seed())? })
     }
 
-    /// Plays the first known solution and compares it with a run. `None` before the drill has
-    /// begun.
+    /// Plays the first known solution, and compares the learner's `run` with it. `None` before the
+    /// drill has begun.
     pub fn debrief(&self, run: &Run) -> Option<Debrief> {
         let scenario = &self.scenario;
-        let causes = |lang| Vec::from_iter(scenario.causes.iter().map(|it| it.text.get(lang)));
+        let explanation = |lang| {
+            let causes: Vec<&str> =
+                scenario.causes.iter().map(|cause| cause.text.get(lang)).collect();
+            causes.join(" ")
+        };
         let solutions = scenario.steps.iter().filter(|step| step.is_solution()).map(|step| {
             let lines = step.lines.iter().map(|line| scenario.named(&line.request));
             (step.text.clone(), lines.collect())
         });
+
+        let learner_attempt = run.attempt(0)?;
+        let first_solution = &scenario.steps[scenario.solution()?];
+        let solution_attempt = play(scenario, first_solution).attempt(0)?;
         Some(Debrief {
             flaw_of_cause: flaw_of_cause(run),
             flaw_of_repair: flaw_of_repair(run),
             warning: warning(run),
             cause: scenario.title.clone(),
-            explanation: Text::of(|lang| causes(lang).join(" ")),
-            own: run.attempt(0)?.into(),
-            known: play(scenario, &scenario.steps[scenario.solution()?]).attempt(0)?.into(),
+            explanation: Text::of(explanation),
+            own: learner_attempt.into(),
+            known: solution_attempt.into(),
             solutions: solutions.collect(),
         })
     }

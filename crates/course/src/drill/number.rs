@@ -1,7 +1,8 @@
-//! The number in a drill's link, and the kind of fault that it selects.
+//! The key in a drill's link, and the *kind* of fault (a drill scenario) that it selects. A
+//! *ticket* is the symptom that the learner is told; several kinds can share one.
 //!
-//! Links and saved progress hold these numbers, so the tables here must never change. Another
-//! choice of drills needs another form of link.
+//! Links and saved progress hold these keys, so the tables here must never change. A different
+//! selection of drills needs a new form of link.
 
 use std::fmt;
 
@@ -36,8 +37,8 @@ const SCALE_IN: &[&str] = &["drill-scheduling-off", "drill-tiflash-count", "dril
 const LATENCY: &[&str] = &["drill-leaders-evicted", "drill-slow-store"];
 const NODE: &[&str] = &["drill-pd-member-lost"];
 
-/// The tickets of `?ticket=N`, by the last digit of N. Neighbors differ, and a ticket with more
-/// causes comes more often.
+/// The kinds of each ticket, indexed by the last digit of N in `?ticket=N`. Neighbors differ, and a
+/// ticket with more causes occurs more often.
 const TICKETS: [&[&str]; 10] =
     [WRITES, TIFLASH, LATENCY, SCALE_IN, WRITES, NODE, TIFLASH, WRITES, LATENCY, SCALE_IN];
 
@@ -60,7 +61,8 @@ pub enum Number {
 }
 
 impl Number {
-    /// Reads a parameter of a link, or the words of a line of progress.
+    /// Parses a link's parameter, or the first words of a progress line: `name` is `drill` or
+    /// `ticket`.
     pub fn parse(name: &str, seed: &str) -> Option<Number> {
         match name {
             "drill" => seed.parse().ok().map(Number::Drill),
@@ -69,19 +71,20 @@ impl Number {
         }
     }
 
-    /// A number that selects this variant of a kind.
+    /// The key for a variant of the drill `id`: the older `Drill` form if that selects this kind,
+    /// and otherwise the `Ticket` form.
     pub fn of(id: &str, variant: u32) -> Number {
-        let earlier = Number::Drill(variant);
-        if earlier.kind() == id { earlier } else { Number::Ticket(variant) }
+        let older_form = Number::Drill(variant);
+        if older_form.kind() == id { older_form } else { Number::Ticket(variant) }
     }
 
-    /// The seed, without the form of its link.
+    /// The number in the key, in either form.
     pub fn seed(self) -> u32 {
         let (Number::Drill(seed) | Number::Ticket(seed)) = self;
         seed
     }
 
-    /// The ID of the drill's scenario.
+    /// The ID of the drill's scenario, which a hash of the seed picks among the possible kinds.
     pub fn kind(self) -> &'static str {
         let kinds = match self {
             Number::Drill(_) => &FIRST_KINDS,
@@ -95,7 +98,7 @@ impl Number {
         format!("?{self}").replace(' ', "=")
     }
 
-    /// The drill's name on the screen, which tells nothing of its cause.
+    /// The drill's name on the screen, which does not reveal its cause.
     pub fn name(self, lang: Lang) -> String {
         match self {
             Number::Drill(seed) => text!(lang, "oncall-place", seed),
@@ -103,14 +106,15 @@ impl Number {
         }
     }
 
-    /// The next of the final drills, or else one from `seed` on that has another ticket.
+    /// The drill to offer after this one: the next of the final drills, or else the drill of
+    /// `seed`. That seed is skipped if it would repeat this drill's ticket.
     #[must_use]
     pub fn next(self, seed: u32) -> Number {
-        if let Some(next) = FINAL.into_iter().skip_while(|it| *it != self).nth(1) {
+        if let Some(next) = FINAL.into_iter().skip_while(|key| *key != self).nth(1) {
             return next;
         }
-        let is_same = TICKETS[seed as usize % TICKETS.len()].contains(&self.kind());
-        Number::Ticket(seed.wrapping_add(is_same.into()))
+        let is_same_ticket = TICKETS[seed as usize % TICKETS.len()].contains(&self.kind());
+        Number::Ticket(if is_same_ticket { seed.wrapping_add(1) } else { seed })
     }
 }
 

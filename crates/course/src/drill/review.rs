@@ -1,10 +1,11 @@
-//! Marks each command of a drill as useful, needless or harmful.
+//! Rates each of the learner's commands in a drill as useful, needless or harmful.
 //!
-//! The judge names the harmful ones. For each other command, the run is replayed without it: if it
-//! ends no worse, the command was needless and stays out of the later replays. A command that only
-//! undid a needless one becomes needless in turn, so the trials repeat until nothing changes.
+//! The judge identifies the harmful ones. Each other command gets a *trial*: a replay without it.
+//! If that ends no worse than the *baseline*, the replay with all commands, the command was
+//! needless and stays out of later trials. A command that only undid a needless one becomes
+//! needless in turn, so the trials repeat in *rounds* until nothing changes.
 
-use scenario::{Attempt, Origin, Outcome, Record, Request, Run, RunInput, Scenario, Text};
+use scenario::{Attempt, Issued, Origin, Outcome, Record, Request, Run, RunInput, Scenario, Text};
 use sim::Millis;
 
 use crate::class::{BUDGET, SLICE};
@@ -34,74 +35,43 @@ pub struct Reviewed {
     pub at: Millis,
     /// The command, as it is printed.
     pub command: String,
-    /// Its contribution to the repair.
+    /// The command's contribution to the repair.
     pub mark: Mark,
+    /// The explanation of each harm that it caused.
     pub harms: Vec<Text>,
-    /// Its place among the inputs of the record.
+    /// The command's index in the record's inputs.
     input: usize,
 }
 
-/// The review of a run, which [`Review::work`] completes in slices.
+/// The review of a run, which [`DrillReview::work_slice`] completes bit by bit.
 pub struct Review {
     scenario: Scenario,
     record: Record,
     commands: Vec<Reviewed>,
     /// How the run ends with all its commands.
     baseline: Option<Attempt>,
-    /// The replay under way, with the command that it leaves out. The baseline leaves none out.
+    /// The current replay, with the index of the command that it omits (`None` for the baseline).
     trial: Option<(Option<usize>, Replaying)>,
-    /// The commands that are still to be tried in this round. The last is next, so that of two
-    /// commands with the same effect the earlier one is useful.
+    /// The indices of the commands that this round has yet to try. The last is tried first, so that
+    /// of two commands with the same effect, the earlier one counts as useful.
     round: Vec<usize>,
-    /// Whether this round has found a needless command.
+    /// Whether another round is needed: at first, and whenever a command turns out to be needless.
     has_found: bool,
+    /// The [`Run::work`] of all replays so far.
     spent: u64,
 }
 
 impl Review {
-    /// Lists the commands of a run, and marks those that need no replay.
+    /// Lists the learner's commands in `run`, rates those that need no trial, and starts the
+    /// baseline replay if any others remain.
     pub fn begin(run: &Run) -> Review {
-        let (scenario, record) = (run.scenario().clone(), run.record().clone());
-        let attempt = run.attempt(0);
-        let harms = attempt.iter().flat_map(|attempt| &attempt.harms);
-        let blamed = Vec::from_iter(harms.filter_map(|it| Some((run.blame(0, it)?.issued, it))));
-        let is_met = attempt.as_ref().is_some_and(|it| !it.met.contains(&false));
-        let solutions = scenario.steps.iter().filter(|step| step.is_solution());
-        let known = Vec::from_iter(solutions.flat_map(|it| &it.lines).map(|line| &line.request));
-
-        // Typed commands are carried out at once, so both lists have them in the same order.
-        let inputs = record.inputs.iter().enumerate().filter(|(_, input)| {
-            matches!(input.action, RunInput::Issue { request: Request::Command(_), .. })
-        });
-        let typed = run.issued().iter().enumerate().filter(|(_, issued)| {
-            issued.origin == Origin::Console && matches!(issued.request, Request::Command(_))
-        });
-        let mut commands = Vec::new();
-        for ((input, _), (place, issued)) in inputs.zip(typed) {
-            let own = blamed.iter().filter(|(blamed, _)| *blamed == place);
-            let harms =
-                Vec::from_iter(own.map(|(_, it)| Text::of(|lang| run.explain(0, it, lang))));
-            let mark = if issued.outcomes[0] != Some(Outcome::Done) {
-                Mark::Refused
-            } else if !harms.is_empty() {
-                Mark::Harmful
-            } else if !is_met && known.contains(&&issued.request) {
-                // The first steps of an unfinished repair reach no goal by themselves.
-                Mark::Useful
-            } else {
-                Mark::Unknown
-            };
-            let command = scenario.named(&issued.request);
-            commands.push(Reviewed { at: issued.at, command, mark, harms, input });
-        }
-        let (baseline, trial, round) = Default::default();
         let mut review = Review {
-            scenario,
-            record,
-            commands,
-            baseline,
-            trial,
-            round,
+            scenario: run.scenario().clone(),
+            record: run.record().clone(),
+            commands: list_commands(run),
+            baseline: None,
+            trial: None,
+            round: Vec::new(),
             has_found: true,
             spent: 0,
         };
@@ -111,7 +81,7 @@ impl Review {
         review
     }
 
-    /// The commands in the order in which they were given.
+    /// The commands in the order in which they were issued.
     pub fn commands(&self) -> &[Reviewed] {
         &self.commands
     }
@@ -121,66 +91,131 @@ impl Review {
         self.trial.is_none()
     }
 
-    /// Does about a frame's worth of replaying.
+    /// Replays for about one frame of the page. The review stops early, and leaves commands
+    /// unrated, if it exceeds its budget or a limit of the simulation.
     pub fn work(&mut self) {
-        let Some((left_out, mut replaying)) = self.trial.take() else { return };
-        let before = replaying.run.work();
-        let mut stepped = Stepped::Going;
-        while matches!(stepped, Stepped::Going) && replaying.run.work() < before + SLICE {
-            stepped = replaying.step();
+        let Some((omitted, mut replay)) = self.trial.take() else { return };
+
+        let work_before = replay.run.work();
+        let mut status = Stepped::Going;
+        while matches!(status, Stepped::Going) && replay.run.work() < work_before + SLICE {
+            status = replay.step();
         }
-        self.spent += replaying.run.work() - before;
-        match stepped {
+        self.spent += replay.run.work() - work_before;
+
+        match status {
             Stepped::Going if self.spent < REVIEW_BUDGET => {
-                self.trial = Some((left_out, replaying));
+                self.trial = Some((omitted, replay));
             }
             Stepped::Going | Stepped::Stopped(_) => {}
             Stepped::Done => {
-                self.note(left_out, replaying.run.attempt(0));
+                self.note(omitted, replay.run.attempt(0));
                 self.try_next();
             }
         }
     }
 
-    /// Takes the result of a trial.
-    fn note(&mut self, left_out: Option<usize>, attempt: Option<Attempt>) {
-        let Some(left_out) = left_out else {
+    /// Records how a replay ended: as the baseline if it omitted nothing, and otherwise by rating
+    /// the omitted command as needless if no goal was lost and no harm was added.
+    fn note(&mut self, omitted: Option<usize>, attempt: Option<Attempt>) {
+        let Some(omitted) = omitted else {
             self.baseline = attempt;
             return;
         };
-        let (Some(with), Some(without)) = (&self.baseline, attempt) else { return };
-        let keeps_goals = with.met.iter().zip(&without.met).all(|(with, without)| with <= without);
-        if keeps_goals && without.harms.iter().all(|harm| with.harms.contains(harm)) {
-            self.commands[left_out].mark = Mark::Needless;
+        let (Some(baseline), Some(trial)) = (&self.baseline, attempt) else { return };
+
+        let loses_goal =
+            baseline.met.iter().zip(&trial.met).any(|(was_met, is_met)| *was_met && !is_met);
+        let adds_harm = trial.harms.iter().any(|harm| !baseline.harms.contains(harm));
+        if !loses_goal && !adds_harm {
+            self.commands[omitted].mark = Mark::Needless;
             self.has_found = true;
         }
     }
 
-    /// Begins the next trial, or else marks the commands that have survived a whole round.
+    /// Starts the next trial, in a new round if one is needed. Once a whole round has found nothing
+    /// needless, the remaining commands are useful.
     fn try_next(&mut self) {
-        let open = (0..self.commands.len()).filter(|at| self.commands[*at].mark == Mark::Unknown);
-        let open = Vec::from_iter(open);
-        if self.round.is_empty() && std::mem::take(&mut self.has_found) {
-            self.round.clone_from(&open);
+        let unrated: Vec<usize> = (0..self.commands.len())
+            .filter(|index| self.commands[*index].mark == Mark::Unknown)
+            .collect();
+        if self.round.is_empty() && self.has_found {
+            self.has_found = false;
+            self.round.clone_from(&unrated);
         }
-        match self.round.pop() {
-            Some(next) => self.try_without(Some(next)),
-            None => open.into_iter().for_each(|at| self.commands[at].mark = Mark::Useful),
+
+        if let Some(index) = self.round.pop() {
+            self.try_without(Some(index));
+        } else {
+            for index in unrated {
+                self.commands[index].mark = Mark::Useful;
+            }
         }
     }
 
-    fn try_without(&mut self, left_out: Option<usize>) {
+    /// Starts a replay without the command at the index `omitted`, and without the commands that
+    /// were refused or are known to be needless.
+    fn try_without(&mut self, omitted: Option<usize>) {
         let mut record = self.record.clone();
-        for (at, command) in self.commands.iter().enumerate().rev() {
-            if left_out == Some(at) || matches!(command.mark, Mark::Needless | Mark::Refused) {
+        // Remove from the back, so that the remaining indices stay valid.
+        for (index, command) in self.commands.iter().enumerate().rev() {
+            if omitted == Some(index) || matches!(command.mark, Mark::Needless | Mark::Refused) {
                 record.inputs.remove(command.input);
             }
         }
-        // Each input has its time, and a wait for a state that no longer comes would only last.
+
+        // Inputs have their own times, so waits are not needed. A wait for a state that no longer
+        // comes would only prolong the replay.
         record.inputs.retain(|input| {
             !matches!(input.action, RunInput::Issue { request: Request::Wait(_), .. })
         });
-        let replaying = Replaying::begin(self.scenario.clone(), &record, None);
-        self.trial = replaying.ok().map(|replaying| (left_out, replaying));
+
+        let replay = Replaying::begin(self.scenario.clone(), &record, None);
+        self.trial = replay.ok().map(|replay| (omitted, replay));
     }
+}
+
+/// The learner's commands in `run`. Those that need a trial are rated `Unknown`.
+fn list_commands(run: &Run) -> Vec<Reviewed> {
+    let attempt = run.attempt(0);
+    let are_goals_met = attempt.as_ref().is_some_and(|attempt| !attempt.met.contains(&false));
+    // Each harm that a command caused, with that command's index in `run.issued()`.
+    let harms = attempt.iter().flat_map(|attempt| &attempt.harms);
+    let blamed_harms: Vec<_> =
+        harms.filter_map(|harm| Some((run.blame(0, harm)?.issued, harm))).collect();
+
+    // Typed commands are executed at once, so both lists have them in the same order.
+    let inputs = run.record().inputs.iter().enumerate().filter(|(_, input)| {
+        matches!(input.action, RunInput::Issue { request: Request::Command(_), .. })
+    });
+    let typed = run.issued().iter().enumerate().filter(|(_, issued)| {
+        issued.origin == Origin::Console && matches!(issued.request, Request::Command(_))
+    });
+
+    let mut commands = Vec::new();
+    for ((input_index, _), (request_index, issued)) in inputs.zip(typed) {
+        let harms: Vec<Text> = blamed_harms
+            .iter()
+            .filter(|(blamed_index, _)| *blamed_index == request_index)
+            .map(|(_, harm)| Text::of(|lang| run.explain(0, harm, lang)))
+            .collect();
+        let rating = if issued.outcomes[0] != Some(Outcome::Done) {
+            Mark::Refused
+        } else if !harms.is_empty() {
+            Mark::Harmful
+        } else if !are_goals_met && is_in_a_solution(run.scenario(), issued) {
+            // The first steps of an unfinished repair reach no goal, so a trial cannot rate them.
+            Mark::Useful
+        } else {
+            Mark::Unknown
+        };
+        let command = run.scenario().named(&issued.request);
+        commands.push(Reviewed { at: issued.at, command, mark: rating, harms, input: input_index });
+    }
+    commands
+}
+
+fn is_in_a_solution(scenario: &Scenario, issued: &Issued) -> bool {
+    let solutions = scenario.steps.iter().filter(|step| step.is_solution());
+    solutions.flat_map(|step| &step.lines).any(|line| line.request == issued.request)
 }

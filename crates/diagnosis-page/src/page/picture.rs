@@ -1,4 +1,6 @@
-//! The scene of the cluster: tables are rows, and each store has a switch that fails it.
+//! The picture of the cluster. Each row is a group of tables, and each column a store, with a
+//! switch that marks it as failed. A *helpful* store is in a smallest set of failed stores whose
+//! return would restore the lost majorities.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -18,37 +20,43 @@ use yew::{Html, html};
 use super::Page;
 use super::rows::{Column, TableGroup};
 
-/// The class, width and font size of the scene for a desk and for a phone. The worker that writes
-/// the page does not know the window, so CSS chooses.
+/// The CSS class, width and font size of the picture for a desktop and for a phone. The worker that
+/// renders the page does not know the window's size, so it renders both and CSS chooses.
 const SIZES: [(&str, u32, u32); 2] = [("for-desk", 1_100, 15), ("for-phone", 350, 13)];
 
+/// A picture may shrink until its font has this size. Below that, it scrolls.
+const MIN_FONT_SIZE: f64 = 13.0;
+
 impl Page<'_> {
-    /// Where the tables have their members now.
+    /// The picture of where the tables have their replicas, with a caption that says which moment
+    /// it shows, and how many Regions are unavailable.
     pub(super) fn members(&self) -> Html {
         let Page { plan, lang, .. } = self;
         let lost = plan.regions.lost();
-        let is_now = plan.assumed_to_return.is_empty() && advice::living(self.report).is_empty();
-        let when = match advice::begun(self.report) {
+        let is_actual_state =
+            plan.assumed_to_return.is_empty() && advice::living(self.report).is_empty();
+        let moment_key = match advice::begun(self.report) {
             Some(_) => "plan-page-before",
-            None if is_now => "plan-page-now",
+            None if is_actual_state => "plan-page-now",
             None => "plan-page-then",
         };
+
         let scene = |(class, width, font)| {
             let drawing = Rc::new(self.drawing(width, font));
-            // Text keeps its size, so a picture that is wider than its box scrolls. An empty image
-            // holds that width, because the page's content policy allows no inline style.
-            let least = format!("{:.0}", drawing.width * 13.0 / f64::from(font));
+            // An empty image enforces the minimum width, because the page's content security
+            // policy allows no inline style.
+            let min_width = format!("{:.0}", drawing.width * MIN_FONT_SIZE / f64::from(font));
             html! {
                 <div {class}><div>
                     <SceneView {drawing} interactive=true />
-                    <svg width={least} height="0" aria-hidden="true" />
+                    <svg width={min_width} height="0" aria-hidden="true" />
                 </div></div>
             }
         };
         html! {
             <figure class="members">
                 <figcaption>
-                    <span>{ lang.text(when) }</span>{ " " }
+                    <span>{ lang.text(moment_key) }</span>{ " " }
                     if lost > 0 {
                         <b class="broken">
                             { text!(*lang, "plan-page-unavailable", count = lost) }
@@ -64,20 +72,23 @@ impl Page<'_> {
         }
     }
 
-    /// The scene, laid out for a width and a smallest font.
+    /// Lays out the picture for a width and a smallest font size.
     pub fn picture(&self, width: u32, font: u32) -> Picture {
         let helpful: BTreeSet<StoreId> =
             diagnosis::sets(self.snapshot, self.plan).iter().flatten().copied().collect();
-        let cards = Vec::from_iter(self.rows.columns.iter().map(|it| self.card(it, &helpful)));
-        let row = |row: &TableGroup| FileTables {
+        let cards: Vec<FileStores> =
+            self.rows.columns.iter().map(|column| self.card(column, &helpful)).collect();
+        let picture_row = |row: &TableGroup| FileTables {
             caption: self.caption(row),
             marks: row.marks.clone(),
             is_unavailable: row.hit > 0,
         };
-        of_files(&cards, &Vec::from_iter(self.rows.rows.iter().map(row)), width, font)
+        let rows: Vec<FileTables> = self.rows.rows.iter().map(picture_row).collect();
+        of_files(&cards, &rows, width, font)
     }
 
-    /// Only the switches are controls here. They name their stores' addresses.
+    /// Draws the picture. Of its controls, only the stores' switches remain, labelled with the
+    /// stores' addresses. The summary lists the rows for screen readers.
     fn drawing(&self, width: u32, font: u32) -> Drawing {
         let mut drawing = Drawing::of(&self.picture(width, font), self.lang);
         let controls = Rc::make_mut(&mut drawing.controls);
@@ -89,41 +100,47 @@ impl Page<'_> {
                 control.label = self.snapshot.described(store, self.lang);
             }
         }
-        let said = |row: &TableGroup| match self.caption(row) {
+
+        let row_summary = |row: &TableGroup| match self.caption(row) {
             Caption { name, fault: Some((_, wordings)) } => format!("{name}: {}", wordings[0]),
             Caption { name, fault: None } => name,
         };
-        drawing.summary = self.lang.list(&Vec::from_iter(self.rows.rows.iter().map(said)));
+        let summaries: Vec<String> = self.rows.rows.iter().map(row_summary).collect();
+        drawing.summary = self.lang.list(&summaries);
         drawing
     }
 
+    /// The card at the head of a column. It shows a status only if all its stores have the same.
     fn card(&self, column: &Column, helpful: &BTreeSet<StoreId>) -> FileStores {
-        let standing = |store: &StoreId| match self.snapshot.stores.get(store) {
-            Some(known) => known.status.map(Standing::Known),
-            None if self.plan.gone.contains(store) => Some(Standing::Unknown),
+        let status_in_pd = |id: &StoreId| match self.snapshot.stores.get(id) {
+            Some(store) => store.status.map(Standing::Known),
+            None if self.plan.gone.contains(id) => Some(Standing::Unknown),
             None => None,
         };
         let first = column.stores[0];
-        let do_agree = column.stores.iter().all(|store| standing(store) == standing(&first));
+        let first_status = status_in_pd(&first);
+        let is_status_shared = column.stores.iter().all(|id| status_in_pd(id) == first_status);
         FileStores {
             stores: column.stores.clone(),
             engine: self.snapshot.stores.get(&first).map(|store| store.meta.engine),
             zone: column.zone.clone(),
             is_failed: column.is_failed,
-            standing: if do_agree { standing(&first) } else { None },
+            standing: if is_status_shared { first_status } else { None },
             would_help: helpful.contains(&first),
         }
     }
 
-    /// The first of a row's tables. Below it stands how many Regions they have lost, which may be
-    /// few of many; or else their first finding.
+    /// A row's caption: its first table, and below that how many Regions are unavailable, or else
+    /// the most important finding. The fault has several wordings, longest first, to fit the space.
     fn caption(&self, row: &TableGroup) -> Caption {
-        let (lang, TableGroup { hit, regions, .. }) = (self.lang, row);
+        let lang = self.lang;
+        let TableGroup { hit, regions, .. } = row;
         let name = match &row.tables[..] {
             [] => text!(lang, "picture-no-table"),
             [table] => self.table(*table),
             [table, others @ ..] => format!("{} +{}", self.table(*table), others.len()),
         };
+
         let fault = if *hit > 0 {
             let number = text!(lang, "plan-page-unavailable-of", hit, all = regions);
             let short = format!("✕ {hit}/{regions}");
@@ -139,7 +156,7 @@ impl Page<'_> {
         Caption { name, fault }
     }
 
-    /// A number of Regions, and whether each of a row's tables has so many or all together.
+    /// Adds "each" or "in total" to a text with a number of Regions, if the row has several tables.
     pub(super) fn per_table(&self, row: &TableGroup, number: String) -> String {
         match row.tables.len() {
             0 | 1 => number,
@@ -159,16 +176,18 @@ impl Page<'_> {
         }
     }
 
-    /// The gain from the stores that are marked as helpful.
+    /// A sentence on how many Regions the helpful stores would bring back. Empty if there are none.
     fn sentence(&self) -> Html {
         let Page { snapshot, plan, lang, .. } = self;
         let sets = diagnosis::sets(snapshot, plan);
         let count = plan.regions.lost();
-        let sentence = match (sets.len(), sets.first().map(Vec::len)) {
-            (_, None) => return html! {},
-            (1, Some(1)) => text!(*lang, "plan-page-it-gives", count),
-            (_, Some(1)) => text!(*lang, "plan-page-either-gives", count),
-            (_, Some(_)) => text!(*lang, "plan-page-together-give", count),
+        let Some(first_set) = sets.first() else { return html! {} };
+        let sentence = if first_set.len() != 1 {
+            text!(*lang, "plan-page-together-give", count)
+        } else if sets.len() == 1 {
+            text!(*lang, "plan-page-it-gives", count)
+        } else {
+            text!(*lang, "plan-page-either-gives", count)
         };
         html! { <p class="helpful">{ sentence }</p> }
     }

@@ -1,5 +1,5 @@
-//! The recovery plan in the order of time: the stores to start instead, what to know before a
-//! recovery, its steps, and what follows it.
+//! Renders the recovery plan in the order in which it is followed: the stores to start again
+//! instead, what to know before an unsafe recovery, its steps, and what comes after it.
 
 use diagnosis::cure::commands::{PlannedCommand, Tool};
 use diagnosis::report::sheet::{self, Entry, Section, advice};
@@ -10,7 +10,8 @@ use super::steps::{block, note};
 use super::{Page, section};
 
 impl Page<'_> {
-    /// The plan where a majority is lost. The risks come before the commands.
+    /// The plan for a cluster in which Regions have lost their majority. The risks come before the
+    /// commands.
     pub(super) fn recovery_plan(&self) -> Html {
         let Page { report, snapshot, plan, lang, .. } = *self;
         let mut lines = sheet::course(snapshot, plan, &report.forecasts, lang);
@@ -26,19 +27,22 @@ impl Page<'_> {
                 <h2>{ lang.text("plan-page-recovery-plan") }</h2>
                 { self.starts() }
                 if !before.lines.is_empty() { { section(&before, lang) } }
-                { for sheet::remarks(report).iter().map(|it| section(it, lang)) }
+                { for sheet::remarks(report).iter().map(|part| section(part, lang)) }
                 { self.recovery() }
-                { for sheet::afterwards(report).map(|it| section(&it, lang)) }
+                { for sheet::afterwards(report).map(|part| section(&part, lang)) }
             </section>
         }
     }
 
-    /// The rest of the plan where no majority is lost: the checks after a recovery, and the cost of
-    /// further failures.
+    /// The section shown in place of a recovery plan: the checks after a finished recovery, and
+    /// what further failures would cost.
     pub(super) fn without_recovery(&self) -> Html {
         let Page { report, lang, .. } = *self;
-        let (mut remarks, starts) = (sheet::remarks(report), advice::starts(report));
-        remarks.splice(0..0, sheet::afterwards(report));
+        let mut remarks = sheet::remarks(report);
+        let starts = advice::starts(report);
+        if let Some(afterwards) = sheet::afterwards(report) {
+            remarks.insert(0, afterwards);
+        }
         let has_checks = !report.recovery.is_empty();
         html! {
             if !remarks.is_empty() || has_checks || !starts.is_empty() {
@@ -46,7 +50,7 @@ impl Page<'_> {
                     <h2>{ lang.text("plan-page-good-to-know") }</h2>
                     { self.starts() }
                     { self.recovery() }
-                    { for remarks.iter().map(|it| section(it, lang)) }
+                    { for remarks.iter().map(|remark| section(remark, lang)) }
                 </section>
             }
         }
@@ -70,7 +74,8 @@ impl Page<'_> {
         }
     }
 
-    /// The commands that start a smallest set of stores, each of which is enough.
+    /// The commands that start failed stores again. There is one for each smallest set of stores,
+    /// and any one set is enough to restore the majorities.
     fn starts(&self) -> Html {
         let lang = self.lang;
         let starts = advice::starts(self.report);

@@ -1,4 +1,8 @@
-//! The tables and stores of a real cluster in a picture that fits the page, however many there are.
+//! Groups a real cluster's tables into rows and its stores into columns, so that the picture fits
+//! the page however many there are.
+//!
+//! A Region is *hit* if it has lost its majority, and *emptied* if a recovery would replace it by
+//! an empty one.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -17,16 +21,19 @@ use view::picture::Mark;
 /// How many stores get a column of their own.
 const MOST_COLUMNS: usize = 14;
 
-/// How many rows there are for tables that lose something. The last one has all further tables.
+/// How many rows there are for tables with hit Regions. The last one has all further tables.
 const MOST_ROWS: usize = 20;
 
-/// The picture: a row for tables that are alike, a column for each store.
+/// The worst replica state of a table in each column. `None` where it has no replica.
+type StatesByColumn = Vec<Option<Mark>>;
+
+/// The picture's grid: a row for each group of tables that are alike, and a column for each store.
 pub(super) struct Rows {
     pub(super) columns: Vec<Column>,
     pub(super) rows: Vec<TableGroup>,
 }
 
-/// A store; or the living stores of a zone, where there are too many.
+/// One store, or the running stores of a zone if there are too many stores.
 pub(super) struct Column {
     pub(super) stores: Vec<StoreId>,
     pub(super) zone: String,
@@ -34,43 +41,45 @@ pub(super) struct Column {
     pub(super) is_tiflash: bool,
 }
 
-/// Tables of which there is the same to say; or, without any, the Regions that belong to none.
+impl Column {
+    fn sort_key(&self) -> (bool, &str, bool, &[StoreId]) {
+        (self.zone.is_empty(), &self.zone, self.is_tiflash, &self.stores)
+    }
+}
+
+/// Tables that share a row. A group without tables stands for the Regions outside any table.
 pub(super) struct TableGroup {
     pub(super) tables: Vec<TableId>,
-    /// The worst of their members in each column.
-    pub(super) marks: Vec<Option<Mark>>,
+    pub(super) marks: StatesByColumn,
     /// The most important finding about them, unless a majority is lost.
     pub(super) finding: Option<Code>,
-    /// How many Regions each has, how many of them cannot elect a leader, and how many a recovery
-    /// replaces by empty ones.
+    /// How many Regions each table has, and how many of them are hit and emptied.
     pub(super) regions: usize,
     pub(super) hit: usize,
     pub(super) emptied: usize,
-    /// Whether these are the numbers of all tables together: so in the row of all further tables.
+    /// Whether the numbers are totals over all tables, as in the row of all further tables.
     pub(super) is_sum: bool,
-    /// What brings their TiFlash replicas back on each release; `None` without any.
+    /// What brings their TiFlash replicas back, for each release; `None` without such replicas.
     pub(super) tiflash: Vec<Option<TiflashRepair>>,
 }
 
 impl TableGroup {
-    /// The same with the numbers of all its tables together.
+    /// Converts the numbers per table to totals.
     fn together(mut self) -> TableGroup {
-        let tables = self.tables.len();
+        let table_count = self.tables.len();
         for number in [&mut self.regions, &mut self.hit, &mut self.emptied] {
-            *number *= tables;
+            *number *= table_count;
         }
         self.is_sum = true;
         self
     }
 
-    /// The tables of both, with the sum of what they lose.
+    /// Merges two groups whose numbers are totals: adds these, and keeps the worst of the rest.
     fn with(mut self, other: TableGroup) -> TableGroup {
         self.tables.extend(other.tables);
-        for (mark, other) in self.marks.iter_mut().zip(other.marks) {
-            *mark = (*mark).max(other);
-        }
-        for (repair, other) in self.tiflash.iter_mut().zip(other.tiflash) {
-            *repair = (*repair).max(other);
+        keep_worst(&mut self.marks, other.marks);
+        for (repair, other_repair) in self.tiflash.iter_mut().zip(other.tiflash) {
+            *repair = (*repair).max(other_repair);
         }
         self.regions += other.regions;
         self.hit += other.hit;
@@ -81,46 +90,67 @@ impl TableGroup {
 
 impl Rows {
     pub(super) fn of(report: &Report<'_>) -> Rows {
-        let Report { input: snapshot, plan, .. } = report;
-        let columns = columns(snapshot, plan);
-        let mut column_of = BTreeMap::new();
-        for (at, column) in columns.iter().enumerate() {
-            column_of.extend(column.stores.iter().map(|store| (*store, at)));
-        }
-        let ids = TableIds::of(snapshot);
-        // Those of Regions that belong to no table are under `None`.
-        let mut marks: BTreeMap<Option<TableId>, Vec<Option<Mark>>> = BTreeMap::new();
-        for region in snapshot.with_ranges() {
-            let tables = ids.of_region(region);
-            let outside = tables.is_empty().then_some(None);
-            for table in tables.iter().copied().map(Some).chain(outside) {
-                let marks = marks.entry(table).or_insert_with(|| vec![None; columns.len()]);
-                for peer in &region.peers {
-                    let Some(at) = column_of.get(&peer.store) else { continue };
-                    let mark = mark(report, region.id, *peer, &columns[*at]);
-                    marks[*at] = marks[*at].max(Some(mark));
-                }
-            }
-        }
-        Rows { rows: rows(report, marks), columns }
+        let columns = columns(report.input, &report.plan);
+        let states = states_by_table(report, &columns);
+        Rows { rows: rows(report, states), columns }
     }
 }
 
-/// The mark of a member in its store's column.
+/// Raises each state to the other one in its column, if that is worse.
+fn keep_worst(states: &mut StatesByColumn, others: StatesByColumn) {
+    for (state, other) in states.iter_mut().zip(others) {
+        *state = (*state).max(other);
+    }
+}
+
+/// The worst replica state of each table in each column. The Regions outside any table are under
+/// `None`.
+fn states_by_table(
+    report: &Report<'_>,
+    columns: &[Column],
+) -> BTreeMap<Option<TableId>, StatesByColumn> {
+    let mut column_indexes = BTreeMap::new();
+    for (index, column) in columns.iter().enumerate() {
+        column_indexes.extend(column.stores.iter().map(|store| (*store, index)));
+    }
+
+    let mut by_table: BTreeMap<Option<TableId>, StatesByColumn> = BTreeMap::new();
+    let table_ids = TableIds::of(report.input);
+    for region in report.input.with_ranges() {
+        let mut add_region_to = |table: Option<TableId>| {
+            let states = by_table.entry(table).or_insert_with(|| vec![None; columns.len()]);
+            for peer in &region.peers {
+                let Some(&index) = column_indexes.get(&peer.store) else { continue };
+                let state = mark(report, region.id, *peer, &columns[index]);
+                states[index] = states[index].max(Some(state));
+            }
+        };
+        let tables = table_ids.of_region(region);
+        if tables.is_empty() {
+            add_region_to(None);
+        }
+        for table in tables {
+            add_region_to(Some(*table));
+        }
+    }
+    by_table
+}
+
+/// The state in which a peer is drawn in its store's column.
 fn mark(report: &Report<'_>, region: RegionId, peer: Peer, column: &Column) -> Mark {
-    let Report { input, plan, .. } = report;
+    let Report { input: snapshot, plan, .. } = report;
     let is_learner = peer.role == PeerRole::Learner;
     // A store that is assumed to return brings its peers back.
-    let is_in = |marked: &SortedSet<PeerId>| {
-        marked.contains(&peer.id) && !plan.assumed_to_return.contains(&peer.store)
+    let is_among = |peers: &SortedSet<PeerId>| {
+        peers.contains(&peer.id) && !plan.assumed_to_return.contains(&peer.store)
     };
     if plan.gone.contains(&peer.store) || report.is_dead_on_living_store(region, peer) {
         Mark::Dead
     } else if column.is_failed {
         Mark::Stopped
-    } else if is_in(&input.down_peers) {
+    } else if is_among(&snapshot.down_peers) {
         Mark::Down
-    } else if is_in(&input.pending_peers) {
+    } else if is_among(&snapshot.pending_peers) {
         Mark::Pending
     } else if is_learner && column.is_tiflash {
         Mark::Learner
@@ -131,85 +161,127 @@ fn mark(report: &Report<'_>, region: RegionId, peer: Peer, column: &Column) -> M
     }
 }
 
-/// Tables that lose something come first, then those with a finding. Of the others, those with the
-/// same TiFlash repair share a row.
+/// The picture's rows: tables with hit Regions, then those with a finding, then the other tables,
+/// and last the Regions outside any table.
 fn rows(
     report: &Report<'_>,
-    mut marks: BTreeMap<Option<TableId>, Vec<Option<Mark>>>,
+    mut states: BTreeMap<Option<TableId>, StatesByColumn>,
 ) -> Vec<TableGroup> {
-    let Report { input: snapshot, plan, forecasts, .. } = report;
-    let with_tiflash = Vec::from_iter(forecasts.iter().filter(|it| it.has_tiflash()));
-    let forecasts = || with_tiflash.iter().copied();
-    // Beside a lost majority, other findings would only multiply the rows.
-    let mut findings: BTreeMap<TableId, Code> = BTreeMap::new();
-    let faults = report.findings.iter().filter(|it| Severity::Note < it.code.severity());
-    for finding in faults.filter(|_| plan.regions.lost() == 0).rev() {
-        findings.extend(finding.table_ids.iter().map(|table| (*table, finding.code)));
+    let with_tiflash: Vec<&Forecast> =
+        report.forecasts.iter().filter(|forecast| forecast.has_tiflash()).collect();
+    let groups = group_tables(report, &with_tiflash, &mut states);
+    let outside_states = states.remove(&None).unwrap_or_default();
+    let outside = outside_row(&report.plan, outside_states, with_tiflash.len(), groups.is_empty());
+
+    // The worst groups keep rows of their own, and the rest share the last one.
+    let (mut hit, others): (Vec<TableGroup>, Vec<TableGroup>) =
+        groups.into_iter().partition(|row| row.hit > 0);
+    if hit.len() > MOST_ROWS {
+        let rest = hit.split_off(MOST_ROWS - 1);
+        hit.extend(rest.into_iter().map(TableGroup::together).reduce(TableGroup::with));
     }
-    let names = &snapshot.table_names;
-    let mut rows: BTreeMap<_, TableGroup> = BTreeMap::new();
-    for table in &plan.tables {
-        // PD has Regions that begin where a table would, and no table is there.
+
+    // Tables that lose data come first. Otherwise sort by name, which is what a reader looks for.
+    let names = &report.input.table_names;
+    let first_table = |row: &TableGroup| (names.get(&row.tables[0]), row.tables[0]);
+    hit.sort_by_key(|row| (row.is_sum, row.emptied == 0, first_table(row)));
+    hit.into_iter().chain(others).chain(outside).collect()
+}
+
+/// Groups the tables that have the same losses, finding and TiFlash repairs, worst group first.
+/// Takes each table's entry out of `states`.
+fn group_tables(
+    report: &Report<'_>,
+    forecasts: &[&Forecast],
+    states: &mut BTreeMap<Option<TableId>, StatesByColumn>,
+) -> Vec<TableGroup> {
+    let names = &report.input.table_names;
+    let findings = main_findings(report);
+    let mut groups: BTreeMap<_, TableGroup> = BTreeMap::new();
+    for table in &report.plan.tables {
+        // PD has Regions that begin where a table would, although no such table exists.
         if table.hit == 0 && !names.is_empty() && !names.contains_key(&table.id) {
             continue;
         }
-        let marks = marks.remove(&Some(table.id)).unwrap_or_default();
-        let repair = |one: &Forecast| one.tables.get(&table.id).and_then(|table| table.tiflash);
-        let tiflash: Vec<Option<TiflashRepair>> = forecasts().map(repair).collect();
-        let loss =
-            (0 < table.hit).then(|| (table.emptied, table.hit, table.regions, marks.clone()));
+
+        let table_states = states.remove(&Some(table.id)).unwrap_or_default();
+        let repair = |forecast: &&Forecast| forecast.tables.get(&table.id)?.tiflash;
+        let repairs: Vec<Option<TiflashRepair>> = forecasts.iter().map(repair).collect();
+        let loss = (table.hit > 0)
+            .then(|| (table.emptied, table.hit, table.regions, table_states.clone()));
         let finding = findings.get(&table.id).copied();
-        let row = rows.entry((loss, finding.map(Reverse), tiflash.clone())).or_insert_with(|| {
-            TableGroup {
-                tables: Vec::new(),
-                marks: marks.clone(),
-                finding,
-                regions: table.regions,
-                hit: table.hit,
-                emptied: table.emptied,
-                is_sum: false,
-                tiflash,
-            }
+
+        // The key sorts worse groups last.
+        let key = (loss, finding.map(Reverse), repairs.clone());
+        let group = groups.entry(key).or_insert_with(|| TableGroup {
+            tables: Vec::new(),
+            marks: table_states.clone(),
+            finding,
+            regions: table.regions,
+            hit: table.hit,
+            emptied: table.emptied,
+            is_sum: false,
+            tiflash: repairs,
         });
-        row.tables.push(table.id);
-        for (sum, mark) in row.marks.iter_mut().zip(marks) {
-            *sum = (*sum).max(mark);
-        }
+        group.tables.push(table.id);
+        keep_worst(&mut group.marks, table_states);
     }
+    groups.into_values().rev().collect()
+}
+
+/// The most important finding about each table, other than notes. Empty if a majority is lost:
+/// beside that, findings would only multiply the rows.
+fn main_findings(report: &Report<'_>) -> BTreeMap<TableId, Code> {
+    let mut by_table = BTreeMap::new();
+    if report.plan.regions.lost() > 0 {
+        return by_table;
+    }
+    // The first finding is the most important, so it is inserted last.
+    let faults = report.findings.iter().filter(|finding| finding.code.severity() > Severity::Note);
+    for finding in faults.rev() {
+        by_table.extend(finding.table_ids.iter().map(|table| (*table, finding.code)));
+    }
+    by_table
+}
+
+/// The row for the Regions outside any table. It is shown only if something is wrong with them, or
+/// the picture has no other row. `release_count` is the number of forecasts with TiFlash.
+fn outside_row(
+    plan: &Plan,
+    states: StatesByColumn,
+    release_count: usize,
+    is_only_row: bool,
+) -> Option<TableGroup> {
     let outside = plan.outside_tables;
-    let marks = marks.remove(&None).unwrap_or_default();
-    let has_fault = plan.regions.lost() == 0 && marks.iter().any(|it| Some(Mark::Learner) < *it);
-    let is_shown = 0 < outside.hit || has_fault || rows.is_empty() && 0 < outside.regions;
-    let outside = is_shown.then(|| TableGroup {
+    // The states after `Learner` are the unhealthy ones.
+    let has_unhealthy_replica = states.iter().any(|state| *state > Some(Mark::Learner));
+    let is_shown = outside.hit > 0
+        || (plan.regions.lost() == 0 && has_unhealthy_replica)
+        || (is_only_row && outside.regions > 0);
+    is_shown.then(|| TableGroup {
         tables: Vec::new(),
-        marks,
+        marks: states,
         finding: None,
         regions: outside.regions,
         hit: outside.hit,
         emptied: outside.emptied,
         is_sum: false,
-        tiflash: forecasts().map(|_| None).collect(),
-    });
-    let (mut hit, others): (Vec<TableGroup>, Vec<TableGroup>) =
-        rows.into_values().rev().partition(|row| 0 < row.hit);
-    if MOST_ROWS < hit.len() {
-        let rest = hit.split_off(MOST_ROWS - 1);
-        hit.extend(rest.into_iter().map(TableGroup::together).reduce(TableGroup::with));
-    }
-    // The worst have a row of their own. Among those that lose the same, a reader looks for a name.
-    let first = |row: &TableGroup| (names.get(&row.tables[0]), row.tables[0]);
-    hit.sort_by_key(|row| (row.is_sum, row.emptied == 0, first(row)));
-    hit.into_iter().chain(others).chain(outside).collect()
+        tiflash: vec![None; release_count],
+    })
 }
 
-/// The stores by zone. Those that PD has no record of, but that still have members, come last.
+/// The picture's columns, sorted by zone. Stores without a zone come last, such as those that PD
+/// has no record of, but that still have peers. If there are too many stores, the running ones of
+/// each zone and engine share a column.
 fn columns(snapshot: &Snapshot, plan: &Plan) -> Vec<Column> {
-    let members = snapshot.regions.iter().flat_map(|region| &region.peers);
-    let used: BTreeSet<StoreId> = members.map(|peer| peer.store).collect();
-    let known =
-        snapshot.stores.keys().filter(|store| used.contains(store) || !plan.gone.contains(store));
-    let stores: BTreeSet<StoreId> = known.chain(&used).copied().collect();
-    let is_folded = MOST_COLUMNS < stores.len();
+    let peers = snapshot.regions.iter().flat_map(|region| &region.peers);
+    let mut stores: BTreeSet<StoreId> = peers.map(|peer| peer.store).collect();
+    stores.extend(snapshot.stores.keys().filter(|store| !plan.gone.contains(store)));
+    let has_too_many_stores = stores.len() > MOST_COLUMNS;
+    // A dead store that is assumed to return keeps its own switch, so that it can be failed again.
+    let can_share =
+        |column: &Column| !column.is_failed && !plan.assumed_to_return.contains(&column.stores[0]);
+
     let mut columns: Vec<Column> = Vec::new();
     for id in stores {
         let store = snapshot.stores.get(&id);
@@ -219,27 +291,19 @@ fn columns(snapshot: &Snapshot, plan: &Plan) -> Vec<Column> {
             is_failed: plan.failed.contains(&id) || plan.gone.contains(&id),
             is_tiflash: store.is_some_and(|store| store.meta.engine == Engine::TiFlash),
         };
-        // A dead store that is said to come back can be ticked again.
-        let can_share =
-            |one: &Column| !one.is_failed && !plan.assumed_to_return.contains(&one.stores[0]);
-        let alike = columns.iter_mut().find(|other| {
-            can_share(&column)
-                && can_share(other)
-                && other.zone == column.zone
-                && other.is_tiflash == column.is_tiflash
-        });
-        match alike {
-            Some(alike) if is_folded => alike.stores.push(id),
-            _ => columns.push(column),
+        let is_alike = |other: &&mut Column| {
+            can_share(other) && other.zone == column.zone && other.is_tiflash == column.is_tiflash
+        };
+        if has_too_many_stores
+            && can_share(&column)
+            && let Some(shared) = columns.iter_mut().find(is_alike)
+        {
+            shared.stores.push(id);
+        } else {
+            columns.push(column);
         }
     }
-    columns.sort_by(|a, b| {
-        (a.zone.is_empty(), &a.zone, a.is_tiflash, &a.stores).cmp(&(
-            b.zone.is_empty(),
-            &b.zone,
-            b.is_tiflash,
-            &b.stores,
-        ))
-    });
+
+    columns.sort_by(|a, b| a.sort_key().cmp(&b.sort_key()));
     columns
 }

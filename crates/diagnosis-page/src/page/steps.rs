@@ -1,4 +1,5 @@
-//! Commands as numbered steps, each with its tool and a button that copies it.
+//! Renders a cure, the steps that fix a problem: numbered commands, each with its tool and a button
+//! that copies it.
 
 use diagnosis::cure::commands::{PlannedCommand, Tool};
 use diagnosis::findings::Cure;
@@ -9,18 +10,18 @@ use yew::{Html, classes, html};
 
 use super::{Page, sentence};
 
-/// Above so many lines, a block of commands scrolls.
+/// A block of commands with more lines than this scrolls.
 const SHORT: usize = 8;
 
 impl Page<'_> {
-    /// A cure under a heading. One that cannot be undone is set apart.
+    /// A cure's numbered steps under a heading. One that cannot be undone is styled as a warning.
     pub(super) fn cure(&self, cure: &Cure, id: CureId, heading: String) -> Html {
         let lang = self.lang;
         let steps = cure.numbered(lang).into_iter().zip(1..);
-        let is_final =
+        let is_irreversible =
             !cure.gives_up.is_empty() || cure.steps.iter().any(PlannedCommand::is_destructive);
         html! {
-            <div class={classes!("cure", is_final.then_some("gives-up"))}>
+            <div class={classes!("cure", is_irreversible.then_some("gives-up"))}>
                 { self.cure_head(id, heading) }
                 <ol>{ for steps.map(|(steps, number)| step(steps, number, lang)) }</ol>
             </div>
@@ -43,7 +44,7 @@ impl Page<'_> {
         }
     }
 
-    /// The hint on where TiUP keeps pd-ctl.
+    /// A hint on how to run pd-ctl through TiUP, if the cluster's version is known.
     pub(super) fn tiup_ctl(&self) -> Html {
         html! {
             if let Some(version) = diagnosis::cure::shell::version(self.snapshot) {
@@ -55,10 +56,11 @@ impl Page<'_> {
     }
 }
 
-/// Commands of one kind under one number.
-fn step(steps: &[PlannedCommand], number: usize, lang: Lang) -> Html {
-    let first = &steps[0];
-    let lines: Vec<String> = steps.iter().map(PlannedCommand::command).collect();
+/// One numbered step: an instruction, and its commands. These are all of one kind, so the first
+/// stands for all.
+fn step(commands: &[PlannedCommand], number: usize, lang: Lang) -> Html {
+    let first = &commands[0];
+    let lines: Vec<String> = commands.iter().map(PlannedCommand::command).collect();
     let label = text!(lang, "plan-page-copy-step", number);
     html! {
         <li class={classes!(first.is_destructive().then_some("final"))}>
@@ -68,10 +70,10 @@ fn step(steps: &[PlannedCommand], number: usize, lang: Lang) -> Html {
     }
 }
 
-/// A text about a step, in which the address of its documentation is a link.
+/// Renders a text about a step. The URL of the step's documentation in it becomes a link.
 pub(super) fn note(text: &str, step: &PlannedCommand, lang: Lang) -> Html {
-    let parts = step.link().and_then(|link| Some((link, text.split_once(link)?)));
-    let Some((link, (before, after))) = parts else { return sentence(text, lang) };
+    let Some(link) = step.link() else { return sentence(text, lang) };
+    let Some((before, after)) = text.split_once(link) else { return sentence(text, lang) };
     html! {
         <>
             { terms::with_code(before) }
@@ -83,14 +85,15 @@ pub(super) fn note(text: &str, step: &PlannedCommand, lang: Lang) -> Html {
     }
 }
 
-/// Lines to type into one tool; nothing for a manual step. The label names the copy button.
+/// A box with lines to type into one tool, and a button that copies them. `label` names the button
+/// for screen readers. A manual step has no box.
 pub(super) fn block(lines: &[String], tool: Tool, label: Option<String>, lang: Lang) -> Html {
     let name = match tool {
         Tool::Shell => lang.text("plan-page-shell"),
         Tool::Sql => "SQL",
         Tool::Manual => return Html::default(),
     };
-    let is_long = SHORT < lines.len();
+    let is_long = lines.len() > SHORT;
     html! {
         <div class="typed" data-tool={tool.name()}>
             <span>{ name }</span>

@@ -1,4 +1,4 @@
-//! `check` lines: what has to be true right after a command or wait of a step.
+//! `check` lines: assertions that must hold right after a command or wait of a step.
 //!
 //! ```text
 //! check [in RELEASE,…] [not] CONDITION
@@ -17,18 +17,19 @@ use sim::event::LogFile;
 use super::Step;
 use super::releases::RELEASE;
 
+/// A parsed `check` line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LineCheck {
-    /// Its number in the file, from 1.
+    /// The line number in the file, from 1.
     pub number: usize,
-    /// It applies to runs that start in one of these releases, or to all if there is none.
+    /// The check applies to runs that start in one of these releases. Empty means all releases.
     pub releases: Vec<Release>,
     /// Whether the claim should be true.
     pub holds: bool,
     pub claim: Claim,
 }
 
-/// What a `check` line is about. In texts, each run of white space is one space.
+/// The assertion of a `check` line. Its texts have each run of white space reduced to one space.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Claim {
     Condition(Condition),
@@ -40,37 +41,48 @@ pub enum Claim {
     Log(LogFile, String),
 }
 
-/// Reads what follows the word `check`, and adds it to the step's last line.
+/// Parses the rest of a line after its `keyword`, `check`, and attaches the check to the step's
+/// latest command or wait.
 pub(super) fn read(
     step: &mut Step,
-    first: Word<'_>,
+    keyword: Word<'_>,
     text: &str,
     mut words: Words<'_>,
 ) -> Result<(), ParseError> {
-    let line = step.lines.last_mut().ok_or_else(|| first.expected("expect-line-before-check"))?;
+    let line = step.lines.last_mut().ok_or_else(|| keyword.expected("expect-line-before-check"))?;
     let releases = if words.skip("in") { releases(words.word(RELEASE)?)? } else { Vec::new() };
     let holds = !words.skip("not");
+
+    // A wait has no answer, and cannot be refused.
     let needs_answer = words.peek().is_some_and(|word| ["refused", "answer"].contains(&word.text));
     if needs_answer && matches!(line.request, Request::Wait(_)) {
         return Err(words.expected("expect-command-before-check"));
     }
-    line.checks.push(LineCheck { number: first.line, releases, holds, claim: claim(text, words)? });
+
+    line.checks.push(LineCheck {
+        number: keyword.line,
+        releases,
+        holds,
+        claim: claim(text, words)?,
+    });
     Ok(())
 }
 
+/// Parses a comma-separated list of release names.
 fn releases(word: Word<'_>) -> Result<Vec<Release>, ParseError> {
     let releases: Option<_> = word.text.split(',').map(Release::from_name).collect();
     releases.ok_or_else(|| word.expected(RELEASE))
 }
 
+/// Parses the assertion at the end of a `check` line.
 fn claim(line: &str, mut words: Words<'_>) -> Result<Claim, ParseError> {
-    let rest = |from: Word<'_>| super::lesson::rest(line, from);
+    let text_from = |from: Word<'_>| super::lesson::rest(line, from);
     if words.skip("refused") {
-        return Ok(Claim::Refused(words.peek().map(rest).unwrap_or_default()));
+        return Ok(Claim::Refused(words.peek().map(text_from).unwrap_or_default()));
     }
     if words.skip("answer") {
         words.keyword("has", "answer has Success!")?;
-        return Ok(Claim::Answer(rest(words.word("expect-searched-text")?)));
+        return Ok(Claim::Answer(text_from(words.word("expect-searched-text")?)));
     }
     if words.skip("log") {
         let example = "log of pd has operator timeout";
@@ -83,14 +95,15 @@ fn claim(line: &str, mut words: Words<'_>) -> Result<Claim, ParseError> {
             LogFile::Store(words.store()?)
         };
         words.keyword("has", example)?;
-        return Ok(Claim::Log(file, rest(words.word("expect-searched-text")?)));
+        return Ok(Claim::Log(file, text_from(words.word("expect-searched-text")?)));
     }
+
     let condition = condition(&mut words)?;
     words.finish()?;
     Ok(Claim::Condition(condition))
 }
 
-/// The line of the file, without its indentation.
+/// Prints the check as a line of a scenario file, without indentation.
 impl fmt::Display for LineCheck {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("check ")?;

@@ -1,4 +1,4 @@
-//! The cluster of a scenario file: `max-replicas`, `cores`, `pd`, `store`, `table` and `region`.
+//! Parses the lines of a scenario file that define the initial cluster into a [`Setup`].
 //!
 //! ```text
 //! cores COUNT
@@ -13,10 +13,10 @@
 //!
 //! RANGE is one of `table T rows A..B` (either end may be left out: the table's first row, its
 //! end), `table T index` (what precedes the rows), `before T`, `after T`, `keys HEX..HEX`.
-//! PEERS are `PEER@STORE`, or just `STORE`: then the ids count on from the peer before, and from
-//! the region's id for the first, as PD hands them out when it splits a region.
+//! PEERS are `PEER@STORE`, or just `STORE`: then the ID is one more than the previous peer's, or
+//! than the Region's for the first peer, as PD allocates IDs when a Region splits.
 //!
-//! A file lists every region or none: then `layout` makes them, as many as the tables say.
+//! A file lists all Regions or none. If it lists none, `layout` generates them from the tables.
 
 use sim::sorted::{SortedMap, SortedSet};
 
@@ -31,14 +31,14 @@ use super::reader::twice;
 use commands::words::{self, Word, Words, number, table_name};
 use commands::{ParseError, Problem};
 
-/// What has been read of the cluster so far, and where each thing was defined.
+/// The setup parsed so far. The `…_at` fields remember where each item was defined, for errors.
 #[derive(Default)]
 pub(super) struct Cluster {
     setup: Setup,
-    /// Tables that say how many regions they have, with the place of the word.
+    /// The `regions COUNT` of each table that has one.
     region_counts: SortedMap<TableId, u64>,
     region_counts_at: Option<Place>,
-    /// Tables that say how large each of their Regions is, in MiB.
+    /// The size of each Region in MiB, for the tables that have `size MIB`.
     region_sizes: SortedMap<TableId, u64>,
     max_replicas_at: Option<Place>,
     cores_at: Option<Place>,
@@ -49,22 +49,23 @@ pub(super) struct Cluster {
     peers_at: SortedMap<PeerId, Place>,
 }
 
-/// Line and column.
+/// A line and a column in the file.
 type Place = (usize, usize);
 
 fn place(word: Word<'_>) -> Place {
     (word.line, word.column)
 }
 
-/// The number on a line that a file may have once; `at` keeps where it stands.
+/// Parses the number of a setting that may appear only once, and records the position of its
+/// `keyword` in `defined_at`. `expected` is the text key of the error for an invalid number.
 fn once(
-    at: &mut Option<Place>,
-    first: Word<'_>,
+    defined_at: &mut Option<Place>,
+    keyword: Word<'_>,
     mut words: Words<'_>,
     expected: &'static str,
 ) -> Result<u64, ParseError> {
-    if at.replace(place(first)).is_some() {
-        return Err(twice(first));
+    if defined_at.replace(place(keyword)).is_some() {
+        return Err(twice(keyword));
     }
     let number = words.quantity(expected)?;
     words.finish()?;
@@ -72,92 +73,106 @@ fn once(
 }
 
 impl Cluster {
+    /// Parses the rest of `max-replicas COUNT`.
     pub(super) fn max_replicas(
         &mut self,
-        first: Word<'_>,
+        keyword: Word<'_>,
         words: Words<'_>,
     ) -> Result<(), ParseError> {
-        self.setup.max_replicas = once(&mut self.max_replicas_at, first, words, "expect-replicas")?;
+        self.setup.max_replicas =
+            once(&mut self.max_replicas_at, keyword, words, "expect-replicas")?;
         Ok(())
     }
 
-    /// The cores of each TiKV's machine; unless told, as few as make one connection.
-    pub(super) fn cores(&mut self, first: Word<'_>, words: Words<'_>) -> Result<(), ParseError> {
-        self.setup.cores = once(&mut self.cores_at, first, words, "expect-cores")?;
+    /// Parses the rest of `cores COUNT`: the CPU cores of each TiKV machine. The default is so low
+    /// that TiKV opens a single connection.
+    pub(super) fn cores(&mut self, keyword: Word<'_>, words: Words<'_>) -> Result<(), ParseError> {
+        self.setup.cores = once(&mut self.cores_at, keyword, words, "expect-cores")?;
         Ok(())
     }
 
-    /// After how many entries a leader cuts its log although a member lacks them.
+    /// Parses the rest of `raft-log-gc-count-limit COUNT`: the number of entries at which a leader
+    /// truncates its Raft log even though a follower still lacks them.
     pub(super) fn raft_log_gc_count_limit(
         &mut self,
-        first: Word<'_>,
+        keyword: Word<'_>,
         words: Words<'_>,
     ) -> Result<(), ParseError> {
-        let at = &mut self.raft_log_gc_count_limit_at;
-        self.setup.raft_log_gc_count_limit = Some(once(at, first, words, "expect-entries")?);
+        let defined_at = &mut self.raft_log_gc_count_limit_at;
+        self.setup.raft_log_gc_count_limit =
+            Some(once(defined_at, keyword, words, "expect-entries")?);
         Ok(())
     }
 
-    /// Puts members of PD into a zone.
-    pub(super) fn pd(&mut self, first: Word<'_>, mut words: Words<'_>) -> Result<(), ParseError> {
+    /// Parses the rest of `pd MEMBER,… zone Z`.
+    pub(super) fn pd(&mut self, keyword: Word<'_>, mut words: Words<'_>) -> Result<(), ParseError> {
         let members = words.pd_members()?;
         words.keyword("zone", "pd 1 zone z1")?;
         let zone = name(&mut words, "expect-zone")?;
         for member in members {
             if self.setup.pd_zones.insert(member, zone.text.to_owned()).is_some() {
-                return Err(first.error(Problem::Twice(format!("pd {member}"))));
+                return Err(keyword.error(Problem::Twice(format!("pd {member}"))));
             }
         }
         words.finish()
     }
 
+    /// Parses the rest of `store ID,… tikv|tiflash [PROPERTY]…`, and adds one store for each ID.
     pub(super) fn store(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
-        let at = words.clone().word("expect-store")?;
+        let first_word = words.clone().word("expect-store")?;
         let ids = words.stores()?;
-        let kind = words.word("expect-engine")?;
-        let engine = match kind.text {
+        let engine_word = words.word("expect-engine")?;
+        let engine = match engine_word.text {
             "tikv" => Engine::TiKv,
             "tiflash" => Engine::TiFlash,
-            _ => return Err(kind.expected("expect-engine")),
+            _ => return Err(engine_word.expected("expect-engine")),
         };
-        let (address, labels) = (String::new(), SortedMap::new());
-        let meta = StoreMeta { id: ids[0], engine, address, labels };
-        let state = StoreState::Up;
-        let mut store = StoreSetup { meta, state, running: true, heartbeat_phase_ms: None };
+
+        // All stores of the line share these properties.
+        let meta =
+            StoreMeta { id: ids[0], engine, address: String::new(), labels: SortedMap::new() };
+        let mut template =
+            StoreSetup { meta, state: StoreState::Up, running: true, heartbeat_phase_ms: None };
         while let Some(word) = words.next() {
             if word.text == "capacity" {
                 let mib = words.size()?;
                 self.setup.capacities_mib.extend(ids.iter().map(|id| (*id, mib)));
             } else {
-                store_property(&mut store, word, &mut words)?;
+                store_property(&mut template, word, &mut words)?;
             }
         }
+
         for id in ids {
-            self.stores_at.insert(id, place(at));
-            let mut store = store.clone();
+            self.stores_at.insert(id, place(first_word));
+            let mut store = template.clone();
             store.meta.id = id;
             if store.meta.address.is_empty() {
                 store.meta.address = StoreMeta::usual_address(id, engine);
             }
             self.setup.stores.push(store);
         }
-        limit(self.setup.stores.len(), Limit::Stores, at)?;
+        limit(self.setup.stores.len(), Limit::Stores, first_word)?;
         Ok(())
     }
 
+    /// Parses the rest of `table [ID] DB.NAME,… [PROPERTY]…`. The tables get consecutive IDs.
     pub(super) fn table(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
-        let at = words.clone().word("expect-table")?;
-        let has_id = at.text.bytes().all(|byte| byte.is_ascii_digit());
-        let first = match (has_id, self.setup.tables.last()) {
-            (true, _) => TableId(words::id(words.word("expect-table")?, at.text, "expect-table")?),
+        let first_word = words.clone().word("expect-table")?;
+        let has_id = first_word.text.bytes().all(|byte| byte.is_ascii_digit());
+        let first_id = match (has_id, self.setup.tables.last()) {
+            (true, _) => {
+                TableId(words::id(words.word("expect-table")?, first_word.text, "expect-table")?)
+            }
             (false, Some(table)) => next(table.id),
             (false, None) => FIRST_TABLE,
         };
-        let names = words.word("expect-table")?;
-        let names = names.text.split(',').map(|text| table_name(Word { text, ..names }));
+        let list = words.word("expect-table")?;
+        let names = list.text.split(',').map(|text| table_name(Word { text, ..list }));
         let names: Vec<String> = names.collect::<Result<_, _>>()?;
-        let ids = || (first.0..).map(TableId).take(names.len());
-        let (mut tiflash_replicas, mut available) = (0, false);
+        let ids = || (first_id.0..).map(TableId).take(names.len());
+
+        let mut tiflash_replicas = 0;
+        let mut available = false;
         while let Some(word) = words.next() {
             match word.text {
                 "tiflash" => tiflash_replicas = words.quantity("expect-tiflash-replicas")?,
@@ -174,19 +189,22 @@ impl Cluster {
                 _ => return Err(word.expected("expect-table-part")),
             }
         }
-        limit(self.setup.tables.len() + names.len(), Limit::Tables, at)?;
+
+        limit(self.setup.tables.len() + names.len(), Limit::Tables, first_word)?;
         for (id, name) in ids().zip(names) {
-            self.tables_at.insert(id, place(at));
+            self.tables_at.insert(id, place(first_word));
             self.setup.tables.push(TableSetup { id, name, tiflash_replicas, available });
         }
         Ok(())
     }
 
+    /// Parses the rest of `region ID RANGE [PROPERTY]…`, and adds the Region.
     pub(super) fn region(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
-        let at = words.clone().word("expect-region")?;
+        let id_word = words.clone().word("expect-region")?;
         let id = words.region()?;
-        self.regions_at.insert(id, place(at));
+        self.regions_at.insert(id, place(id_word));
         let (start, end) = self.range(&mut words)?;
+
         let size_mib = size_at(&start, &self.region_sizes);
         let epoch = RegionEpoch { version: 1, conf_ver: 1 };
         let region = Region { id, start, end, epoch, peers: Vec::new() };
@@ -198,6 +216,7 @@ impl Cluster {
             ahead: SortedMap::new(),
             size_mib,
         };
+
         while let Some(word) = words.next() {
             self.region_property(&mut setup, word, &mut words)?;
         }
@@ -205,13 +224,14 @@ impl Cluster {
             return Err(words.expected("expect-voters"));
         }
         self.setup.regions.push(setup);
-        limit(self.setup.regions.len(), Limit::Regions, at)?;
+        limit(self.setup.regions.len(), Limit::Regions, id_word)?;
         Ok(())
     }
 
+    /// Parses a Region's RANGE into its start key and end key. An empty key means unbounded.
     fn range(&self, words: &mut Words<'_>) -> Result<(Key, Key), ParseError> {
-        let what = "expect-range";
-        let word = words.word(what)?;
+        let expected = "expect-range";
+        let word = words.word(expected)?;
         match word.text {
             "table" => {
                 let table = self.known_table(words)?;
@@ -224,10 +244,11 @@ impl Cluster {
             "before" => Ok((Key::default(), Key::table_prefix(self.known_table(words)?))),
             "after" => Ok((Key::table_prefix(next(self.known_table(words)?)), Key::default())),
             "keys" => words.keys(),
-            _ => Err(word.expected(what)),
+            _ => Err(word.expected(expected)),
         }
     }
 
+    /// Parses the name of a table that an earlier line has defined.
     fn known_table(&self, words: &mut Words<'_>) -> Result<TableId, ParseError> {
         let word = words.word("expect-table")?;
         let name = table_name(word)?;
@@ -235,13 +256,13 @@ impl Cluster {
         table.map(|table| table.id).ok_or_else(|| word.error(Problem::UnknownTable(name)))
     }
 
+    /// Parses the value of the Region property that `word` names, and stores it in `setup`.
     fn region_property(
         &mut self,
         setup: &mut RegionSetup,
         word: Word<'_>,
         words: &mut Words<'_>,
     ) -> Result<(), ParseError> {
-        let what = "expect-region-part";
         match word.text {
             "leader" => setup.leader = Some(words.store()?),
             "version" => setup.region.epoch.version = words.quantity("expect-version")?,
@@ -265,12 +286,13 @@ impl Cluster {
                     return Err(word.error(Problem::Twice(format!("store {store}"))));
                 }
             }
-            _ => return Err(word.expected(what)),
+            _ => return Err(word.expected("expect-region-part")),
         }
         Ok(())
     }
 
-    /// One peer at least; goes on while words look like peers.
+    /// Parses one or more peers, up to the first word that does not start with a digit, and adds
+    /// them to `region`.
     fn peers(
         &mut self,
         region: &mut Region,
@@ -280,45 +302,52 @@ impl Cluster {
         let mut word = words.word(PEER)?;
         loop {
             let (id, store) = peer(word)?;
-            let before = region.peers.last().map_or(region.id.0, |peer| peer.id.0);
-            let id = id.unwrap_or(PeerId(before.saturating_add(1)));
+            let previous_id = region.peers.last().map_or(region.id.0, |peer| peer.id.0);
+            let id = id.unwrap_or(PeerId(previous_id.saturating_add(1)));
             self.peers_at.insert(id, place(word));
             region.peers.push(Peer { id, store, role });
             limit(region.peers.len(), Limit::Replicas, word)?;
-            match words.peek() {
-                Some(more) if more.text.starts_with(|c: char| c.is_ascii_digit()) => {
-                    word = words.word(PEER)?;
-                }
-                Some(_) | None => return Ok(()),
+
+            let has_next_peer = words
+                .peek()
+                .is_some_and(|next| next.text.starts_with(|c: char| c.is_ascii_digit()));
+            if !has_next_peer {
+                return Ok(());
             }
+            word = words.word(PEER)?;
         }
     }
 
-    /// The cluster, if it can be built; otherwise the error at the line that causes it.
-    pub(super) fn finish(mut self, end: Place) -> Result<Setup, ParseError> {
+    /// Applies the defaults, generates Regions if the file lists none, and validates the setup.
+    /// An error that no single line causes is reported at `end_of_file`.
+    pub(super) fn finish(mut self, end_of_file: Place) -> Result<Setup, ParseError> {
         if self.max_replicas_at.is_none() {
             self.setup.max_replicas = DEFAULT_MAX_REPLICAS;
         }
-        let (line, column) = self.region_counts_at.or(self.max_replicas_at).unwrap_or(end);
+
+        // If the cluster is too large, blame the line that most likely multiplied its size.
+        let (line, column) = self.region_counts_at.or(self.max_replicas_at).unwrap_or(end_of_file);
         let too_large = |limit| ParseError { line, column, problem: Problem::ClusterLimit(limit) };
         if self.setup.regions.is_empty() {
             lay_out(&mut self.setup, &self.region_counts, &self.region_sizes).map_err(too_large)?;
         } else if let Some((line, column)) = self.region_counts_at {
+            // `regions COUNT` conflicts with Regions that are listed one by one.
             let what = "expect-no-region-count".into();
             let problem = Problem::Expected { what, found: Some("regions".to_owned()) };
             return Err(ParseError { line, column, problem });
         }
+
         self.setup.check_limits().map_err(too_large)?;
         match self.setup.check() {
             Ok(()) => Ok(self.setup),
             Err(error) => {
-                let (line, column) = self.place_of(&error).unwrap_or(end);
+                let (line, column) = self.place_of(&error).unwrap_or(end_of_file);
                 Err(ParseError { line, column, problem: Problem::Setup(error) })
             }
         }
     }
 
-    /// Where the thing was defined that an error is about: the later one, where it is about two.
+    /// The position of the definition that `error` is about; the later one if two conflict.
     fn place_of(&self, error: &SetupError) -> Option<Place> {
         match error {
             SetupError::DuplicateStore(store) | SetupError::HeartbeatPhase(store) => {
@@ -341,37 +370,34 @@ impl Cluster {
     }
 }
 
-/// The id of the first table that has none: below it TiDB has tables of its own.
+/// The default ID of the first table. TiDB's own tables have lower IDs.
 const FIRST_TABLE: TableId = TableId(101);
 
 /// PD's default.
 const DEFAULT_MAX_REPLICAS: u64 = 3;
 
-/// The longest name, in characters.
 const LONGEST_NAME: usize = 120;
 
-/// A name that people gave to something.
-fn name<'a>(words: &mut Words<'a>, what: &'static str) -> Result<Word<'a>, ParseError> {
-    let word = words.word(what)?;
-    match word.text.chars().nth(LONGEST_NAME) {
-        Some(_) => {
-            let problem = Problem::Limit { what: "limit-name", most: LONGEST_NAME };
-            Err(word.error(problem))
-        }
-        None => Ok(word),
+/// Parses a free-form name, such as a zone or an address, and limits its length. `expected` is the
+/// text key of the error for a missing name.
+fn name<'a>(words: &mut Words<'a>, expected: &'static str) -> Result<Word<'a>, ParseError> {
+    let word = words.word(expected)?;
+    if word.text.chars().count() > LONGEST_NAME {
+        return Err(word.error(Problem::Limit { what: "limit-name", most: LONGEST_NAME }));
     }
+    Ok(word)
 }
 
-fn limit(count: usize, limit: Limit, at: Word<'_>) -> Result<(), ParseError> {
-    limit.check(count as u64).map_err(|limit| at.error(Problem::ClusterLimit(limit)))
+fn limit(count: usize, limit: Limit, word: Word<'_>) -> Result<(), ParseError> {
+    limit.check(count as u64).map_err(|limit| word.error(Problem::ClusterLimit(limit)))
 }
 
+/// Parses the value of the store property that `word` names, and stores it in `store`.
 fn store_property(
     store: &mut StoreSetup,
     word: Word<'_>,
     words: &mut Words<'_>,
 ) -> Result<(), ParseError> {
-    let what = "expect-store-parts";
     match word.text {
         "zone" => {
             let zone = name(words, "expect-zone")?;
@@ -389,14 +415,15 @@ fn store_property(
         "offline" => store.state = StoreState::Offline,
         "tombstone" => store.state = StoreState::Tombstone,
         "stopped" => store.running = false,
-        _ => return Err(word.expected(what)),
+        _ => return Err(word.expected("expect-store-parts")),
     }
     Ok(())
 }
 
+/// The text key of the error for an invalid peer.
 const PEER: &str = "expect-file-peer";
 
-/// `52974@1` or `1`.
+/// Parses `PEER@STORE`, such as `52974@1`, or a store ID alone.
 fn peer(word: Word<'_>) -> Result<(Option<PeerId>, StoreId), ParseError> {
     match word.text.split_once('@') {
         Some((id, store)) => {
@@ -407,36 +434,36 @@ fn peer(word: Word<'_>) -> Result<(Option<PeerId>, StoreId), ParseError> {
     }
 }
 
-/// `2@503`.
+/// Parses `WRITES@STORE`, such as `2@503`: by how many writes that store's Raft log is ahead.
 fn writes_on(word: Word<'_>) -> Result<(u64, StoreId), ParseError> {
-    let what = "expect-ahead";
-    let (writes, store) = word.text.split_once('@').ok_or_else(|| word.expected(what))?;
-    let writes = number(word, writes, what)?;
+    let expected = "expect-ahead";
+    let (writes, store) = word.text.split_once('@').ok_or_else(|| word.expected(expected))?;
+    let writes = number(word, writes, expected)?;
     if MAX_WRITES_AHEAD < writes {
         let problem = Problem::Limit { what: "limit-writes", most: MAX_WRITES_AHEAD as usize };
         return Err(word.error(problem));
     }
-    Ok((writes, StoreId(words::id(word, store, what)?)))
+    Ok((writes, StoreId(words::id(word, store, expected)?)))
 }
 
 fn next(table: TableId) -> TableId {
     TableId(table.0.saturating_add(1))
 }
 
-/// `A..B` in row numbers; an end left out is the table's own.
+/// Parses `A..B`, in row numbers, into a key range. An omitted bound is the table's own.
 fn rows(table: TableId, words: &mut Words<'_>) -> Result<(Key, Key), ParseError> {
-    let what = "expect-rows";
-    let word = words.word(what)?;
+    let expected = "expect-rows";
+    let word = words.word(expected)?;
     let Some((from, to)) = word.text.split_once("..") else {
-        return Err(word.expected(what));
+        return Err(word.expected(expected));
     };
     let start = match from {
         "" => Key::record_prefix(table),
-        row => Key::record(table, number(word, row, what)?),
+        row => Key::record(table, number(word, row, expected)?),
     };
     let end = match to {
         "" => Key::table_prefix(next(table)),
-        row => Key::record(table, number(word, row, what)?),
+        row => Key::record(table, number(word, row, expected)?),
     };
     Ok((start, end))
 }

@@ -1,4 +1,5 @@
-//! The exercise of a scenario file: its task, hints, goals and rules.
+//! Parses and prints the exercise of a scenario file: the learner's task, with its hints, the
+//! goals that must hold in the end, and the rules by which an attempt is judged.
 //!
 //! ```text
 //! exercise
@@ -26,14 +27,14 @@ use super::{Check, Text};
 /// The task of a scenario: something to repair or to prevent.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Exercise {
-    /// The step before which it begins, from 0; `None` where the story ends.
+    /// The index of the step before which the exercise begins; `None` means after the story.
     pub before: Option<usize>,
     pub title: Text,
     /// A longer statement of the task.
     pub text: Text,
     /// The conditions that have to hold in the end.
     pub goals: Vec<Check>,
-    /// The author's own words for goals, by the goal's position.
+    /// The author's wording of goals (`say`), each with the goal's index.
     pub(super) wordings: Vec<(usize, Text)>,
     /// Hints that are given on request, one after the other.
     pub hints: Vec<Text>,
@@ -56,7 +57,7 @@ pub struct Response {
     pub text: Text,
 }
 
-/// The losses that an exercise allows, and its additional demands.
+/// The losses that an exercise allows, and its requirements beyond the goals.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Rules {
     /// The number of acknowledged writes that may be lost; `u64::MAX` for any.
@@ -67,7 +68,7 @@ pub struct Rules {
     pub dropped: Vec<String>,
     /// Tables that may be left unwritable.
     pub unwritable: Vec<String>,
-    /// Commands and states that fail the exercise for good, each with the author's reason.
+    /// Commands and states that fail the exercise irrevocably, each with the author's reason.
     pub bans: Vec<(Ban, Text)>,
     /// The milliseconds within which the goals have to be reached.
     pub within_ms: Option<u64>,
@@ -79,7 +80,7 @@ pub struct Rules {
     pub outage_ms: Option<u64>,
     /// Whether the learner has to name the cause before changing the cluster.
     pub asks_cause: bool,
-    /// The most writes that clients may give up.
+    /// The maximum number of writes that may fail for clients.
     pub failures: Option<u64>,
 }
 
@@ -93,17 +94,19 @@ pub enum Ban {
 }
 
 impl Exercise {
-    /// The author's words for the goal at this position, if there are any.
-    pub fn wording(&self, goal: usize) -> Option<&Text> {
-        self.wordings.iter().find(|(of, _)| *of == goal).map(|(_, text)| text)
+    /// The author's wording of the goal with this index, if there is one.
+    pub fn wording(&self, goal_index: usize) -> Option<&Text> {
+        self.wordings.iter().find(|(index, _)| *index == goal_index).map(|(_, text)| text)
     }
 }
 
-/// An exercise that is being read.
+/// Parses the lines of an exercise one at a time.
 pub(super) struct Reader {
     exercise: Exercise,
-    /// The `when` lines that wait for their hint, and the number of the last one.
-    criteria: (Vec<Criterion>, usize),
+    /// The criteria of the `when` lines that have no `hint` yet.
+    pending_criteria: Vec<Criterion>,
+    /// The line number of the latest `when`, for the error if no hint follows.
+    last_when_line: usize,
     /// Whether the latest hint came after `when`.
     is_responding: bool,
 }
@@ -111,115 +114,142 @@ pub(super) struct Reader {
 impl Reader {
     pub(super) fn new(before: Option<usize>) -> Reader {
         let exercise = Exercise { before, ..Exercise::default() };
-        Reader { exercise, criteria: (Vec::new(), 0), is_responding: false }
+        Reader { exercise, pending_criteria: Vec::new(), last_when_line: 0, is_responding: false }
     }
 
+    /// Parses one line. `words` is the rest of the line after `keyword`.
     pub(super) fn line(
         &mut self,
-        first: Word<'_>,
+        keyword: Word<'_>,
         line: &str,
         mut words: Words<'_>,
     ) -> Result<(), ParseError> {
         let Exercise { title, text, goals, wordings, rules, .. } = &mut self.exercise;
-        let (limit, value) = match first.text {
-            "title" => return append(title, line, words),
-            "text" => {
-                return append(rules.bans.last_mut().map_or(text, |ban| &mut ban.1), line, words);
-            }
+        match keyword.text {
+            "title" => append(title, line, words),
+            // After `forbid` or `never`, `text` gives the reason for that ban.
+            "text" => match rules.bans.last_mut() {
+                Some((_, reason)) => append(reason, line, words),
+                None => append(text, line, words),
+            },
             "say" => {
-                let goal =
-                    goals.len().checked_sub(1).ok_or_else(|| first.expected("expect-goal"))?;
-                if wordings.last().is_none_or(|(of, _)| *of != goal) {
-                    wordings.push((goal, Text::default()));
+                let last_goal =
+                    goals.len().checked_sub(1).ok_or_else(|| keyword.expected("expect-goal"))?;
+                if wordings.last().is_none_or(|(goal, _)| *goal != last_goal) {
+                    wordings.push((last_goal, Text::default()));
                 }
-                return append(&mut wordings.last_mut().expect("it was added").1, line, words);
+                let (_, wording) = wordings.last_mut().expect("it was added");
+                append(wording, line, words)
             }
-            "hint" => return Text::read(line, words).map(|hint| self.hint(hint)),
+            "hint" => Text::read(line, words).map(|hint| self.hint(hint)),
             "when" => {
-                self.criteria.0.push(Criterion::read(first.line, line, words)?);
-                self.criteria.1 = first.line;
-                return Ok(());
+                self.pending_criteria.push(Criterion::read(keyword.line, line, words)?);
+                self.last_when_line = keyword.line;
+                Ok(())
             }
             "forbid" | "never" => {
-                let ban = match first.text {
+                let ban = match keyword.text {
                     "forbid" => Ban::Command(rest(line, words.word("expect-command")?)),
-                    _ => Ban::State(check(first.line, words)?),
+                    _ => Ban::State(check(keyword.line, words)?),
                 };
                 rules.bans.push((ban, Text::default()));
-                return Ok(());
+                Ok(())
             }
-            "find" => {
-                words.keyword("out", "find out")?;
-                self.exercise.is_without_picture = true;
-                if let Some(drill) = words.next() {
-                    if crate::library::DRILLS.iter().all(|id| *id != drill.text) {
-                        return Err(drill.expected("expect-drill"));
-                    }
-                    self.exercise.cause = Some(drill.text.to_owned());
-                }
-                return words.finish();
-            }
-            "allow" => return rules.allow(words),
-            "within" => (&mut rules.within_ms, words.span()?),
-            "hold" => (&mut rules.hold_ms, words.span()?),
-            "downtime" => {
-                words.keyword("at most", "downtime at most 30s")?;
-                (&mut rules.downtime_ms, words.span()?)
-            }
-            "outage" => {
-                words.keyword("at most", "outage at most 5s")?;
-                (&mut rules.outage_ms, words.span()?)
-            }
+            "find" => self.parse_find_out(words),
+            "allow" => rules.allow(words),
             "ask" => {
                 words.keyword("cause", "ask cause")?;
                 rules.asks_cause = true;
-                return words.finish();
+                words.finish()
             }
-            "failures" => {
-                words.keyword("at most", "failures at most 0")?;
-                (&mut rules.failures, words.count("expect-number")?)
+            "within" | "hold" | "downtime" | "outage" | "failures" => {
+                rules.parse_limit(keyword, words)
             }
+            // Any other line is a goal, and its first word is part of the condition.
             _ => {
-                goals.push(check(first.line, Words::of(first.line, line))?);
-                return Ok(());
+                goals.push(check(keyword.line, Words::of(keyword.line, line))?);
+                Ok(())
             }
-        };
-        words.finish()?;
-        limit.replace(value).map_or(Ok(()), |_| Err(twice(first)))
+        }
     }
 
-    /// Adds a hint, unless it is the translation of the one before.
+    /// Parses the rest of `find out [DRILL]`.
+    fn parse_find_out(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
+        words.keyword("out", "find out")?;
+        self.exercise.is_without_picture = true;
+        if let Some(drill) = words.next() {
+            if crate::library::DRILLS.iter().all(|id| *id != drill.text) {
+                return Err(drill.expected("expect-drill"));
+            }
+            self.exercise.cause = Some(drill.text.to_owned());
+        }
+        words.finish()
+    }
+
+    /// Adds a hint, which is conditional if `when` lines precede it. A hint in the language that
+    /// the previous hint lacks is that hint's translation.
     fn hint(&mut self, text: Text) {
         let Exercise { hints, responses, .. } = &mut self.exercise;
-        let criteria = std::mem::take(&mut self.criteria.0);
+        let criteria = std::mem::take(&mut self.pending_criteria);
         if !criteria.is_empty() {
             self.is_responding = true;
-            return responses.push(Response { criteria, text });
+            responses.push(Response { criteria, text });
+            return;
         }
-        let last = match self.is_responding {
-            true => responses.last_mut().map(|response| &mut response.text),
-            false => hints.last_mut(),
+
+        let previous_hint = if self.is_responding {
+            responses.last_mut().map(|hint| &mut hint.text)
+        } else {
+            hints.last_mut()
         };
-        if !last.is_some_and(|last| last.translate(&text)) {
+        let is_translation = previous_hint.is_some_and(|hint| hint.translate(&text));
+        if !is_translation {
             self.is_responding = false;
             hints.push(text);
         }
     }
 
+    /// Returns the exercise, or an error if the last `when` has no hint.
     pub(super) fn finish(self) -> Result<Exercise, ParseError> {
-        let (criteria, line) = self.criteria;
-        if criteria.is_empty() {
-            return Ok(self.exercise);
+        if !self.pending_criteria.is_empty() {
+            let problem = Problem::Missing("missing-hint");
+            return Err(ParseError { line: self.last_when_line, column: 1, problem });
         }
-        Err(ParseError { line, column: 1, problem: Problem::Missing("missing-hint") })
+        Ok(self.exercise)
     }
 }
 
 impl Rules {
-    /// The words after `allow`.
+    /// Parses the rest of a `within`, `hold`, `downtime`, `outage` or `failures` line. Each may
+    /// appear only once.
+    fn parse_limit(&mut self, keyword: Word<'_>, mut words: Words<'_>) -> Result<(), ParseError> {
+        let (limit, value) = match keyword.text {
+            "within" => (&mut self.within_ms, words.span()?),
+            "hold" => (&mut self.hold_ms, words.span()?),
+            "downtime" => {
+                words.keyword("at most", "downtime at most 30s")?;
+                (&mut self.downtime_ms, words.span()?)
+            }
+            "outage" => {
+                words.keyword("at most", "outage at most 5s")?;
+                (&mut self.outage_ms, words.span()?)
+            }
+            _ => {
+                words.keyword("at most", "failures at most 0")?;
+                (&mut self.failures, words.count("expect-number")?)
+            }
+        };
+        words.finish()?;
+        if limit.replace(value).is_some() {
+            return Err(twice(keyword));
+        }
+        Ok(())
+    }
+
+    /// Parses the rest of an `allow` line, which names a loss that does not fail the exercise.
     fn allow(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
-        let what = "expect-allowance";
-        let word = words.word(what)?;
+        let expected = "expect-allowance";
+        let word = words.word(expected)?;
         match word.text {
             "lost" => {
                 words.keyword("writes", "allow lost writes")?;
@@ -232,13 +262,13 @@ impl Rules {
             "stopped" => self.stopped.extend(words.stores()?),
             "drop" => self.dropped.push(table_name(words.word("expect-table")?)?),
             "unwritable" => self.unwritable.push(table_name(words.word("expect-table")?)?),
-            _ => return Err(word.expected(what)),
+            _ => return Err(word.expected(expected)),
         }
         words.finish()
     }
 }
 
-/// The lines of the file.
+/// Prints the exercise as lines of a scenario file.
 impl fmt::Display for Exercise {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.before {
@@ -251,32 +281,37 @@ impl fmt::Display for Exercise {
             let drill = self.cause.as_ref().map(|id| format!(" {id}"));
             writeln!(f, "find out{}", drill.unwrap_or_default())?;
         }
+
         self.hints.iter().try_for_each(|hint| write_text(f, "hint", hint))?;
         for Response { criteria, text } in &self.responses {
             criteria.iter().try_for_each(|criterion| writeln!(f, "when {criterion}"))?;
             write_text(f, "hint", text)?;
         }
-        for (at, goal) in self.goals.iter().enumerate() {
+
+        for (index, goal) in self.goals.iter().enumerate() {
             writeln!(f, "    {goal}")?;
-            self.wording(at).map_or(Ok(()), |text| write_text(f, "say", text))?;
+            if let Some(wording) = self.wording(index) {
+                write_text(f, "say", wording)?;
+            }
         }
         self.rules.fmt(f)
     }
 }
 
-/// The lines of the file.
+/// Prints the rules that differ from the defaults as lines of a scenario file.
 impl fmt::Display for Rules {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.lost_writes {
             0 => {}
             u64::MAX => writeln!(f, "allow lost writes")?,
-            most => writeln!(f, "allow lost writes {}", commands::Bound::AtMost(most))?,
+            max => writeln!(f, "allow lost writes {}", commands::Bound::AtMost(max))?,
         }
         if !self.stopped.is_empty() {
             writeln!(f, "allow stopped {}", List(&self.stopped))?;
         }
         self.dropped.iter().try_for_each(|table| writeln!(f, "allow drop {table}"))?;
         self.unwritable.iter().try_for_each(|table| writeln!(f, "allow unwritable {table}"))?;
+
         let spans = [
             ("within", self.within_ms),
             ("hold", self.hold_ms),
@@ -284,12 +319,17 @@ impl fmt::Display for Rules {
             ("outage at most", self.outage_ms),
         ];
         for (keyword, ms) in spans {
-            ms.map_or(Ok(()), |ms| writeln!(f, "{keyword} {}", Span(ms)))?;
+            if let Some(ms) = ms {
+                writeln!(f, "{keyword} {}", Span(ms))?;
+            }
         }
-        self.failures.map_or(Ok(()), |most| writeln!(f, "failures at most {most}"))?;
+        if let Some(max) = self.failures {
+            writeln!(f, "failures at most {max}")?;
+        }
         if self.asks_cause {
             writeln!(f, "ask cause")?;
         }
+
         for (ban, reason) in &self.bans {
             match ban {
                 Ban::Command(words) => writeln!(f, "forbid {words}")?,

@@ -1,4 +1,5 @@
-//! The lines that make a step part of a lesson: terms, a prediction, an action and a result.
+//! The lines that make a step part of a lesson: glossary terms, a question about the step's result
+//! (a *prediction*), an instruction for the learner, and the explanation afterwards.
 //!
 //! ```text
 //! step
@@ -33,7 +34,7 @@ pub enum InputMode {
     Commands,
 }
 
-/// The keyword with which a step begins.
+/// The kind of a step, given by the keyword that begins it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Role {
     /// `step` or `optional step`.
@@ -48,16 +49,17 @@ pub enum Role {
 /// A question about the end of a step, which the simulation answers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Prediction {
-    /// The number of its first line in the file, from 1.
+    /// The number of its first `ask` line in the file, from 1.
     pub number: usize,
     pub question: Text,
     pub choices: Vec<Choice>,
 }
 
+/// One of the answers that a prediction offers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Choice {
     pub text: Text,
-    /// It is right if it has criteria, and all of them hold at the end of the step.
+    /// The answer is correct if it has criteria, and all of them hold at the end of the step.
     pub criteria: Vec<Criterion>,
 }
 
@@ -66,39 +68,44 @@ pub struct Choice {
 pub enum Criterion {
     /// The state of the cluster.
     State(Check),
-    /// Whether a command was refused: the first of a step, or the latest of a learner.
+    /// Tests whether a command was refused: the step's first command, or the learner's latest.
     Refused {
-        /// Whether it should have been.
+        /// `false` after `not`.
         holds: bool,
         /// A part of the refusal; may be empty.
         text: String,
     },
-    /// Whether a command or query that begins with these words was given.
+    /// Tests whether a command or query that begins with `words` was issued.
     Tried {
-        /// Whether it should have been.
+        /// `false` after `not`.
         holds: bool,
         words: String,
     },
 }
 
 impl Criterion {
-    /// Reads the words after `if` or `when`.
-    pub(super) fn read(at: usize, line: &str, words: Words<'_>) -> Result<Criterion, ParseError> {
-        let mut ahead = words.clone();
-        let holds = !ahead.skip("not");
-        if ahead.skip("refused") {
-            let text = ahead.peek().map(|from| rest(line, from)).unwrap_or_default();
+    /// Parses the words after `if` or `when`.
+    pub(super) fn read(
+        line_number: usize,
+        line: &str,
+        words: Words<'_>,
+    ) -> Result<Criterion, ParseError> {
+        let mut lookahead = words.clone();
+        let holds = !lookahead.skip("not");
+        if lookahead.skip("refused") {
+            let text = lookahead.peek().map(|from| rest(line, from)).unwrap_or_default();
             return Ok(Criterion::Refused { holds, text });
         }
-        if ahead.skip("tried") {
-            let words = rest(line, ahead.word("expect-command")?);
+        if lookahead.skip("tried") {
+            let words = rest(line, lookahead.word("expect-command")?);
             return Ok(Criterion::Tried { holds, words });
         }
-        check(at, words).map(Criterion::State)
+        // A condition parses its own `not`, so start again from the first word.
+        check(line_number, words).map(Criterion::State)
     }
 }
 
-/// The line from a word on, with one space for each run of white space.
+/// The rest of `line`, starting at the word `from`, with each run of white space as one space.
 pub(crate) fn rest(line: &str, from: Word<'_>) -> String {
     let rest: String = line.chars().skip(from.column - 1).collect();
     rest.split_whitespace().collect::<Vec<_>>().join(" ")
@@ -119,14 +126,14 @@ impl fmt::Display for Criterion {
 /// The first words of the lines that [`read`] takes.
 pub(super) const KEYWORDS: [&str; 6] = ["term", "ask", "choice", "if", "act", "result"];
 
-/// Reads a line that begins with one of [`KEYWORDS`].
+/// Parses a line that begins with one of [`KEYWORDS`] into `step`. `words` follow the `keyword`.
 pub(super) fn read(
     step: &mut Step,
-    first: Word<'_>,
+    keyword: Word<'_>,
     line: &str,
     mut words: Words<'_>,
 ) -> Result<(), ParseError> {
-    match first.text {
+    match keyword.text {
         "term" => {
             let terms = rest(line, words.word("expect-term")?);
             let terms = terms.split([' ', ',']).filter(|term| !term.is_empty());
@@ -134,22 +141,26 @@ pub(super) fn read(
             Ok(())
         }
         "ask" => {
-            let new = || Prediction { number: first.line, ..Prediction::default() };
-            append(&mut step.prediction.get_or_insert_with(new).question, line, words)
+            let new_prediction = || Prediction { number: keyword.line, ..Prediction::default() };
+            append(&mut step.prediction.get_or_insert_with(new_prediction).question, line, words)
         }
         "choice" => {
-            let asked = step.prediction.as_mut().ok_or_else(|| first.expected("expect-ask"))?;
+            let prediction =
+                step.prediction.as_mut().ok_or_else(|| keyword.expected("expect-ask"))?;
             let text = Text::read(line, words)?;
-            let open = asked.choices.last_mut().filter(|last| last.criteria.is_empty());
-            if !open.is_some_and(|last| last.text.translate(&text)) {
-                asked.choices.push(Choice { text, criteria: Vec::new() });
+            // Until an `if` closes a choice, a line in the other language is its translation.
+            let open_choice = prediction.choices.last_mut().filter(|last| last.criteria.is_empty());
+            let is_translation = open_choice.is_some_and(|choice| choice.text.translate(&text));
+            if !is_translation {
+                prediction.choices.push(Choice { text, criteria: Vec::new() });
             }
             Ok(())
         }
         "if" => {
-            let choice = step.prediction.as_mut().and_then(|asked| asked.choices.last_mut());
-            let choice = choice.ok_or_else(|| first.expected("expect-choice"))?;
-            choice.criteria.push(Criterion::read(first.line, line, words)?);
+            let choice =
+                step.prediction.as_mut().and_then(|prediction| prediction.choices.last_mut());
+            let choice = choice.ok_or_else(|| keyword.expected("expect-choice"))?;
+            choice.criteria.push(Criterion::read(keyword.line, line, words)?);
             Ok(())
         }
         "act" => append(step.act.get_or_insert_default(), line, words),
@@ -157,7 +168,7 @@ pub(super) fn read(
     }
 }
 
-/// Writes the lines that [`read`] takes.
+/// Prints the step's lesson lines: those that begin with one of [`KEYWORDS`].
 pub(super) fn write(f: &mut fmt::Formatter<'_>, step: &Step) -> fmt::Result {
     if !step.terms.is_empty() {
         writeln!(f, "term {}", step.terms.join(" "))?;
@@ -169,39 +180,44 @@ pub(super) fn write(f: &mut fmt::Formatter<'_>, step: &Step) -> fmt::Result {
             choice.criteria.iter().try_for_each(|criterion| writeln!(f, "    if {criterion}"))?;
         }
     }
-    step.act.iter().try_for_each(|act| write_text(f, "act", act))?;
+    if let Some(instruction) = &step.act {
+        write_text(f, "act", instruction)?;
+    }
     write_text(f, "result", &step.result)
 }
 
 impl Step {
-    /// Whether its author gave it a title. Otherwise `title` is one of its commands, which names
-    /// the step in a transcript, and must not be shown as a heading.
+    /// Whether the author gave the step a title. Otherwise `title` is one of its commands, which
+    /// names the step in a transcript, and must not be shown as a heading.
     pub fn has_title(&self) -> bool {
         self.title.en != super::NO_TITLE
             && self.lines.iter().all(|line| line.request.to_string() != self.title.en)
     }
 
-    /// The command or query that the learner has to give to start the step.
+    /// The command or query that the learner has to issue to start the step: its first line, if
+    /// the step has an `act` instruction.
     pub fn action(&self) -> Option<&Request> {
-        let first = &self.act.as_ref().and(self.lines.first())?.request;
-        (!matches!(first, Request::Wait(_))).then_some(first)
+        let request = &self.lines.first()?.request;
+        let is_wait = matches!(request, Request::Wait(_));
+        (self.act.is_some() && !is_wait).then_some(request)
     }
 
-    /// The outcome that its `look` states.
+    /// The first outcome (`broken` or `whole`) that the step's scenes state.
     pub fn outcome(&self) -> Option<&(Health, Text)> {
         self.looks.iter().find_map(|look| look.outcome.as_ref())
     }
 
-    /// Whether it is a `solution`, or a cure that helps.
+    /// Whether the step is a `solution`, or a cure that helps.
     pub fn is_solution(&self) -> bool {
         self.role == Role::Solution || self.is_cure(Health::Whole)
     }
 
-    /// Whether it is a `mistake`, or a cure that does not help.
+    /// Whether the step is a `mistake`, or a cure that does not help.
     pub fn is_mistake(&self) -> bool {
         self.role == Role::Mistake || self.is_cure(Health::Broken)
     }
 
+    /// Whether this is an `optional step` with a scene that states `outcome`.
     fn is_cure(&self, outcome: Health) -> bool {
         let mut outcomes = self.looks.iter().filter_map(|look| look.outcome.as_ref());
         self.optional && self.role == Role::Plain && outcomes.any(|(health, _)| *health == outcome)

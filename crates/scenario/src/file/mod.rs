@@ -1,15 +1,19 @@
-//! Scenario files: a cluster, and what is done to it step by step, in the operators' own words.
-//! `docs/scenario-format.md` describes them for those who write one.
+//! Scenario files: a cluster and the steps that act on it, written as operators' commands.
+//! `docs/scenario-format.md` describes the format for authors.
+//!
+//! [`Scenario`] is a parsed file, and a [`Step`] is a list of commands and waits. The *story* is
+//! the sequence of non-optional steps; an [`Exercise`] asks the learner to repair or prevent its
+//! outcome. Start reading at `reader`, which parses a file; `writer` prints one.
 //!
 //! ```text
 //! # A line that begins with # is a comment.
 //! scenario tikv-18440            # small letters, digits and `-`
-//! title en …                     # each text in one language or both; a second such line goes on
+//! title en …                     # each text in one language or both; a repeated line continues it
 //! title zh …
-//! opening en …                   # one sentence: what one is about to see
+//! opening en …                   # one sentence that introduces the story
 //! opening zh …
 //! seed 18440
-//! end 2h                         # where a run ends that is told no other end
+//! end 2h                         # the default end of a run
 //! releases 8.5.2 8.5.8           # with the bug and with the fix, or a single release
 //!
 //! max-replicas 6
@@ -31,20 +35,20 @@
 //! optional step                  # offered, but not part of the run
 //! …
 //!
-//! cause 3                        # why it came to this, and the step to look at
+//! cause 3                        # a cause of the incident, and the step that shows it
 //! text en …
 //!
-//! expect 8.5.2                   # how it stands in the end under this release
+//! expect 8.5.2                   # the final state under this release
 //! text en …
 //! text zh …
-//!     not available tpcc.stock   # what `wait until` knows, or `not` and that
+//!     not available tpcc.stock   # a condition of `wait until`, optionally after `not`
 //! ```
 //!
-//! (The comments beside the lines are for this page; in a file they stand on lines of their own.)
-//! A definition of the cluster goes on over the indented lines that follow it; `cluster` has its
-//! words, `story` those of the figure, and `lesson`, `exercise` and `variant` those of a lesson.
-//! Commands are those of [`parse`](crate::parse), one a line.
-//! A file is read whole or refused: nothing is half-applied.
+//! (The comments beside the lines are for this page; in a file they need lines of their own.)
+//! A `store`, `table` or `region` definition continues on the indented lines that follow it.
+//! `cluster` parses these definitions, `story` the lines for the figure, and `lesson`, `exercise`
+//! and `variant` those of a lesson. Commands are those of [`parse`](crate::parse), one per line.
+//! A file with any error is rejected as a whole.
 
 mod check;
 mod cluster;
@@ -74,46 +78,46 @@ pub use reader::MAX_FILE_BYTES;
 pub use releases::Releases;
 pub use story::{Cause, Health, Look, Subject};
 
-/// A cluster, and what is done to it.
+/// A parsed scenario file: an initial cluster and the steps that act on it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scenario {
-    /// What it is called in links and on the command line, e.g. `tikv-18440`.
+    /// The name in links and on the command line, e.g. `tikv-18440`.
     pub id: String,
     pub title: Text,
-    /// One sentence that says what one is about to see.
+    /// One sentence that introduces the story.
     pub opening: Text,
-    /// The seed a run has where none is given.
+    /// The default seed of a run.
     pub seed: u64,
-    /// The variant of its file that it is; 0 for the file's first values.
+    /// Which variant of the file this is; 0 takes the first values of each `vary` line.
     pub variant: u32,
-    /// The minutes that a learner needs for it.
+    /// The estimated time that a learner needs.
     pub minutes: Option<u64>,
     /// How a learner is expected to act.
     pub input: InputMode,
-    /// The name by which its TiUP commands call the cluster, if it is one of the author's own.
+    /// The cluster name in the file's TiUP commands, if the author chose one.
     pub cluster_name: Option<String>,
-    /// The releases that its file names and that are not known here, each with its line.
+    /// Release names in the file that the simulator does not know, each with its line number.
     pub unknown_releases: Vec<(usize, String)>,
     /// The cluster at the start.
     pub setup: Setup,
     pub steps: Vec<Step>,
-    /// Why it came to what is to be seen in the end.
+    /// The explanations of the story's outcome.
     pub causes: Vec<Cause>,
-    /// What a reader is asked to repair.
+    /// The learner's task.
     pub exercise: Option<Exercise>,
-    /// Where a run ends that is told no other end.
+    /// The default end of a run.
     pub end: Millis,
     /// The releases that it runs in unless the user chooses others.
     pub releases: Releases,
-    /// What is to be seen in the end, by release.
+    /// The expected final state, by release.
     pub expectations: Vec<Expectation>,
 }
 
-/// When the Regions of a new cluster have elected their leaders.
+/// The time by which the Regions of a new cluster have elected their leaders.
 pub const FIRST_ELECTIONS: Millis = Millis(10_000);
 
 impl Scenario {
-    /// A cluster without steps, with the defaults of a file that says nothing else.
+    /// A scenario without steps, and with the file format's defaults.
     pub fn of_setup(id: &str, setup: Setup, releases: Releases) -> Scenario {
         Scenario {
             id: id.to_owned(),
@@ -135,32 +139,34 @@ impl Scenario {
         }
     }
 
-    /// Whether it has steps that are taken in turn, not only some to try.
+    /// Whether there is a story to play: non-optional steps that are more than a warm-up.
     pub fn has_steps(&self) -> bool {
         self.warm_up().is_none() && self.steps.iter().any(|step| !step.optional)
     }
 
-    /// The moment that is shown first. A cluster without a course is there to be changed, so that
-    /// it is shown with leaders.
+    /// The moment that is shown first. A story opens at its start. A cluster without a story is
+    /// there to be experimented with, so it opens once its Regions have leaders.
     pub fn opens_at(&self) -> Millis {
         if self.has_steps() { Millis::ZERO } else { self.warm_up().unwrap_or(FIRST_ELECTIONS) }
     }
 
-    /// The step before which the exercise and what there is to try begin; the number of all steps
-    /// where the story comes first.
+    /// The index of the step before which the exercise begins and optional steps can be tried.
+    /// It is `steps.len()` if the whole story plays first.
     pub fn exercise_step(&self) -> usize {
         let before = self.exercise.as_ref().and_then(|exercise| exercise.before);
         before.unwrap_or(self.steps.len())
     }
 
-    /// The lines whose TiUP command names another cluster than the first one does, with that name.
+    /// The line number and cluster name of each TiUP command that names a different cluster than
+    /// the file's first one does.
     pub fn other_cluster_names(&self) -> Vec<(usize, &str)> {
         let lines = self.steps.iter().flat_map(|step| &step.lines);
-        let names = lines.filter_map(|it| Some((it.number, commands::cluster_name(&it.written)?)));
+        let names =
+            lines.filter_map(|line| Some((line.number, commands::cluster_name(&line.written)?)));
         names.filter(|(_, name)| Some(*name) != self.cluster_name.as_deref()).collect()
     }
 
-    /// Printed commands, with the author's name for the cluster.
+    /// Prints `commands`, with the author's cluster name in the TiUP commands.
     pub fn named(&self, commands: impl ToString) -> String {
         match &self.cluster_name {
             Some(name) => commands::with_cluster_name(&commands.to_string(), name),
@@ -168,14 +174,14 @@ impl Scenario {
         }
     }
 
-    /// The first step that solves the exercise.
+    /// The index of the first step that solves the exercise.
     pub fn solution(&self) -> Option<usize> {
         self.steps.iter().position(Step::is_solution)
     }
 
-    /// The scenario without anything that only explains or checks it.
+    /// Strips titles, explanations and checks, and keeps what affects a run or its judging.
     pub(crate) fn without_prose(self) -> Scenario {
-        let bare = |Step { optional, role, lines, .. }| {
+        let strip_step = |Step { optional, role, lines, .. }| {
             let lines = lines.into_iter().map(|line| Line {
                 written: String::new(),
                 checks: Vec::new(),
@@ -189,6 +195,7 @@ impl Scenario {
             rules,
             ..Exercise::default()
         });
+
         Scenario {
             title: Text::default(),
             opening: Text::default(),
@@ -196,7 +203,7 @@ impl Scenario {
             cluster_name: None,
             unknown_releases: Vec::new(),
             input: InputMode::default(),
-            steps: self.steps.into_iter().map(bare).collect(),
+            steps: self.steps.into_iter().map(strip_step).collect(),
             causes: Vec::new(),
             exercise,
             expectations: Vec::new(),
@@ -205,80 +212,81 @@ impl Scenario {
     }
 }
 
-/// How a scenario ends under one release.
+/// The expected final state of a scenario under one release.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Expectation {
     pub release: Release,
     pub text: Text,
-    /// What holds when every step that is not optional is done and the run has come to its end.
+    /// Checked when all non-optional steps are done and the run has reached its end.
     pub checks: Vec<Check>,
 }
 
-/// A condition that holds in the end, or does not.
+/// A condition on the cluster, or its negation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Check {
-    /// The number of its line in the file, from 1.
+    /// The line number in the file, from 1.
     pub number: usize,
-    /// Whether the condition holds.
+    /// Whether the condition should hold; `false` after `not`.
     pub holds: bool,
     pub condition: Condition,
 }
 
-/// The line of the file, without its indentation.
+/// Prints the check as a line of a scenario file, without indentation.
 impl fmt::Display for Check {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}{}", if self.holds { "" } else { "not " }, self.condition)
     }
 }
 
-/// A part of a scenario that is run at one press of a button.
+/// A list of commands and waits that one press of a button plays.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Step {
     pub title: Text,
     /// What happens, and what to look at.
     pub text: Text,
-    /// Whether it is only offered (a cure to try), not part of the run.
+    /// Whether the step is only offered, such as a cure to try, and is not part of the story.
     pub optional: bool,
     pub lines: Vec<Line>,
-    /// The commands that its story shows and nobody simulates, each with the number of `lines`
-    /// before it.
+    /// Commands that are shown but not simulated, each with the index in `lines` that it precedes.
     pub manual: Vec<(usize, String)>,
-    /// What the figure points at once it is done: one for both releases, or one for each.
+    /// The scenes that the figure shows after the step: one for both releases, or one for each.
     pub looks: Vec<Look>,
-    /// Whether it is a solution or a mistake of the exercise. Those are optional.
+    /// Whether the step is a solution or a mistake of the exercise. Both kinds are optional steps.
     pub role: Role,
     /// The IDs of the glossary's terms that it introduces.
     pub terms: Vec<String>,
     /// The question that is asked before it plays.
     pub prediction: Option<Prediction>,
-    /// The instruction to give its first line, if the learner does that.
+    /// Set if the learner has to issue the step's first command: the text that asks for it.
     pub act: Option<Text>,
     /// The explanation after it has played.
     pub result: Text,
 }
 
 impl Step {
-    /// The `manual` commands right before a line. Those after the last one are at `lines.len()`.
-    pub fn manual_before(&self, line: usize) -> impl Iterator<Item = &str> {
-        self.manual.iter().filter(move |(at, _)| *at == line).map(|(_, command)| command.as_str())
+    /// The `manual` commands right before a line. Those after the last line are at `lines.len()`.
+    pub fn manual_before(&self, line_index: usize) -> impl Iterator<Item = &str> {
+        let preceding = self.manual.iter().filter(move |(index, _)| *index == line_index);
+        preceding.map(|(_, command)| command.as_str())
     }
 }
 
 /// The name of a step that has neither a title nor a command.
 const NO_TITLE: &str = "…";
 
+/// A command, query or wait of a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Line {
-    /// Its number in the file, from 1.
+    /// The line number in the file, from 1.
     pub number: usize,
-    /// Its text in the file, with the flags and names that the request leaves out.
+    /// The text in the file, including flags and names that `request` drops.
     pub written: String,
     pub request: Request,
-    /// What has to be true when it is done.
+    /// Checked when the request has finished.
     pub checks: Vec<LineCheck>,
 }
 
-/// The same words in both languages, or in one of them for both.
+/// A text in English and Chinese. If one language is empty, the other stands in for it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Text {
     pub en: String,
@@ -286,48 +294,50 @@ pub struct Text {
 }
 
 impl Text {
-    /// What is said in each language.
-    pub fn of(said: impl Fn(Lang) -> String) -> Text {
-        Text { en: said(Lang::En), zh: said(Lang::Zh) }
+    /// Builds a text by calling `text_in` for each language.
+    pub fn of(text_in: impl Fn(Lang) -> String) -> Text {
+        Text { en: text_in(Lang::En), zh: text_in(Lang::Zh) }
     }
 
-    /// The text in a language; in the other one where it has none in this.
+    /// The text in `lang`, or in the other language if that is empty.
     pub fn get(&self, lang: Lang) -> &str {
-        let (own, other) = match lang {
+        let (preferred, fallback) = match lang {
             Lang::En => (&self.en, &self.zh),
             Lang::Zh => (&self.zh, &self.en),
         };
-        if own.is_empty() { other } else { own }
+        if preferred.is_empty() { fallback } else { preferred }
     }
 
     pub fn is_empty(&self) -> bool {
         self.en.is_empty() && self.zh.is_empty()
     }
 
-    /// Reads `en …` or `zh …`.
+    /// Parses `en …` or `zh …`.
     fn read(line: &str, words: Words<'_>) -> Result<Text, ParseError> {
         let mut text = Text::default();
-        reader::append(&mut text, line, words).map(|()| text)
+        reader::append(&mut text, line, words)?;
+        Ok(text)
     }
 
-    /// Takes a text in one language as the translation, if that is missing. Returns whether it was.
+    /// Copies `other`, a text in one language, if that language is still missing here. Returns
+    /// whether it was copied.
     fn translate(&mut self, other: &Text) -> bool {
-        let (own, given) =
+        let (target, translation) =
             if other.en.is_empty() { (&mut self.zh, &other.zh) } else { (&mut self.en, &other.en) };
-        let is_missing = own.is_empty();
+        let is_missing = target.is_empty();
         if is_missing {
-            own.clone_from(given);
+            target.clone_from(translation);
         }
         is_missing
     }
 
-    /// The text, or this one in English if it says nothing.
+    /// This text, or `otherwise()` as an English text if this one is empty.
     fn or(self, otherwise: impl FnOnce() -> String) -> Text {
         if self.is_empty() { Text { en: otherwise(), ..self } } else { self }
     }
 }
 
-/// A scenario file that could not be read.
+/// A parse error, with the name of the scenario file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FileError {
     pub file: String,
@@ -344,10 +354,10 @@ impl fmt::Display for FileError {
 impl std::error::Error for FileError {}
 
 impl Scenario {
-    /// Reads a scenario file of this or an earlier version; `file` is its name, for errors.
+    /// Parses a scenario file of the current or an earlier format. `file` is its name, for errors.
     ///
     /// # Errors
-    /// The first thing that is wrong, with its line and column.
+    /// The first error in the file, with its line and column.
     pub fn parse(file: &str, text: &str) -> Result<Scenario, FileError> {
         migration::read(file, text, reader::read).map(|(scenario, _)| scenario)
     }

@@ -1,4 +1,8 @@
-//! The frame of a scenario file: header, cluster, steps, and what is expected in the end.
+//! Parses a scenario file line by line. Its sections come in a fixed order: the header with the
+//! cluster; the steps; causes; the exercise with its solutions and mistakes; and expectations.
+//!
+//! The parse functions take a line's first word as `keyword`, the remaining `words`, and the whole
+//! `line` for free text. Strings such as `"expect-seed"` are the text keys of error messages.
 
 use sim::ids::HOUR;
 use sim::sorted::Order;
@@ -14,10 +18,11 @@ use commands::parse_line;
 use commands::words::{Word, Words, number};
 use commands::{ParseError, Problem};
 
-/// The largest file that is read, in bytes: some twenty thousand regions.
+/// The maximum file size, which is enough for about twenty thousand Regions.
 pub const MAX_FILE_BYTES: usize = 8 << 20;
 
-/// Refuses a scenario file or run file that is too large, or would be read as a single line.
+/// Rejects a scenario file or run file that is too large, or whose lines end in a bare CR and so
+/// would be read as a single line.
 pub(crate) fn check_whole(text: &str) -> Result<(), ParseError> {
     if MAX_FILE_BYTES < text.len() {
         let problem = Problem::Limit { what: "limit-file", most: MAX_FILE_BYTES };
@@ -29,32 +34,36 @@ pub(crate) fn check_whole(text: &str) -> Result<(), ParseError> {
     Ok(())
 }
 
-/// Reads a whole file of the current format.
+/// Parses a whole file of the current format.
 pub(crate) fn read(text: &str) -> Result<Scenario, ParseError> {
     check_whole(text)?;
     let (expanded, variant) = variant::expand(text)?;
-    let mut reader = Reader { variant, ..Reader::default() };
+
+    let mut parser = Reader { variant, ..Reader::default() };
     let mut lines = content(&expanded).peekable();
     while let Some((number, line)) = lines.next() {
         check_line(number, line)?;
         let mut words = Words::of(number, line);
-        // A definition goes on over the indented lines after it.
+        // A definition continues on the indented lines after it.
         while is_definition(line) {
-            let Some((number, more)) = lines.next_if(|(_, line)| line.starts_with([' ', '\t']))
+            let Some((number, continuation)) =
+                lines.next_if(|(_, line)| line.starts_with([' ', '\t']))
             else {
                 break;
             };
-            Words::check(number, more)?;
-            words.extend(number, more);
+            Words::check(number, continuation)?;
+            words.extend(number, continuation);
         }
-        reader.line(number, line, words)?;
-        reader.note_names(number, line);
+        parser.line(number, line, words)?;
+        parser.note_names(number, line);
     }
-    let end = (text.lines().count().max(1), 1);
-    reader.finish(end)
+
+    let end_of_file = (text.lines().count().max(1), 1);
+    parser.finish(end_of_file)
 }
 
-/// Refuses invisible characters. Prose may have the joiners, which emoji and some scripts need.
+/// Rejects invisible characters. Prose may contain the zero-width joiner and non-joiner, which
+/// emoji and some scripts need.
 pub(super) fn check_line(number: usize, line: &str) -> Result<(), ParseError> {
     match line.split_whitespace().nth(1) {
         Some("en" | "zh") => Words::check(number, &line.replace(['\u{200c}', '\u{200d}'], " ")),
@@ -76,7 +85,7 @@ fn is_definition(line: &str) -> bool {
     ["store ", "table ", "region "].iter().any(|verb| line.starts_with(verb))
 }
 
-/// What has been read so far.
+/// The parts of a scenario that have been parsed so far.
 #[derive(Default)]
 struct Reader {
     id: Option<String>,
@@ -91,29 +100,33 @@ struct Reader {
     input: Option<InputMode>,
     cluster: Cluster,
     releases: Option<Releases>,
-    /// Each with the line it begins on.
+    /// Each step with the number of the line on which it begins.
     steps: Vec<(usize, Step)>,
     causes: Vec<Cause>,
     exercise: Option<exercise::Reader>,
+    /// Each expectation with the number of its `expect` line.
     expectations: Vec<(usize, Expectation)>,
 }
 
-/// Where a run ends whose file does not say.
+/// The end of a run if the file has no `end` line.
 pub(super) const END: Millis = Millis(HOUR);
 
-/// The seed of a run whose file has none.
+/// The seed of a run if the file has no `seed` line.
 pub(super) const SEED: u64 = 1;
 
 const HEADER: &str = "expect-header";
 
 impl Reader {
+    /// Parses one non-empty line, whose meaning depends on the section that has been reached.
     fn line(&mut self, number: usize, line: &str, mut words: Words<'_>) -> Result<(), ParseError> {
-        let first = words.next().expect("a line with content has a first word");
-        let has_ended = !self.causes.is_empty() || self.exercise.is_some();
-        if has_ended || !self.expectations.is_empty() {
-            return self.ending(number, first, line, words);
+        let keyword = words.next().expect("a line with content has a first word");
+        let is_after_steps =
+            !self.causes.is_empty() || self.exercise.is_some() || !self.expectations.is_empty();
+        if is_after_steps {
+            return self.ending(number, keyword, line, words);
         }
-        match first.text {
+
+        match keyword.text {
             "step" => {
                 words.finish()?;
                 self.begin_step(number, false);
@@ -126,40 +139,43 @@ impl Reader {
                 Ok(())
             }
             "expect" => self.expect(number, words),
-            "title" | "text" | "opening" => self.text(first, line, words),
-            _ => match (first.text, self.steps.last_mut()) {
-                ("exercise", _) => self.begin_exercise(first, words),
-                (_, None) => self.header(first, words),
+            "title" | "text" | "opening" => self.text(keyword, line, words),
+            _ => match (keyword.text, self.steps.last_mut()) {
+                ("exercise", _) => self.begin_exercise(keyword, words),
+                // The header lasts until the first step.
+                (_, None) => self.header(keyword, words),
                 ("cause", _) => self.cause(words),
-                ("solution" | "mistake", _) => Err(first.expected("expect-exercise-first")),
-                (_, Some((_, step))) => line_of_step(step, first, line, words),
+                ("solution" | "mistake", _) => Err(keyword.expected("expect-exercise-first")),
+                (_, Some((_, step))) => line_of_step(step, keyword, line, words),
             },
         }
     }
 
-    /// `cause STEP`
+    /// Parses the rest of `cause STEP`.
     fn cause(&mut self, words: Words<'_>) -> Result<(), ParseError> {
         let step = self.step_number(words)?;
         self.causes.push(Cause { text: Text::default(), step });
         Ok(())
     }
 
-    /// The number of a step, and nothing after it.
+    /// Parses the number of an existing step, which must end the line, into the step's index.
     fn step_number(&self, mut words: Words<'_>) -> Result<usize, ParseError> {
-        let what = "expect-step-number";
-        let word = words.word(what)?;
-        let number = number(word, word.text, what)?;
+        let expected = "expect-step-number";
+        let word = words.word(expected)?;
+        let number = number(word, word.text, expected)?;
         words.finish()?;
-        let step = usize::try_from(number).ok().and_then(|number| number.checked_sub(1));
-        step.filter(|step| *step < self.steps.len()).ok_or_else(|| word.expected(what))
+        match usize::try_from(number) {
+            Ok(number) if (1..=self.steps.len()).contains(&number) => Ok(number - 1),
+            Ok(_) | Err(_) => Err(word.expected(expected)),
+        }
     }
 
-    /// `expect RELEASE`
+    /// Parses the rest of `expect RELEASE`, and begins that release's expectation.
     fn expect(&mut self, number: usize, mut words: Words<'_>) -> Result<(), ParseError> {
         let word = words.word(RELEASE)?;
         let release = Release::from_name(word.text).ok_or_else(|| word.expected(RELEASE))?;
         words.finish()?;
-        if self.expectations.iter().any(|(_, before)| before.release == release) {
+        if self.expectations.iter().any(|(_, earlier)| earlier.release == release) {
             return Err(twice(word));
         }
         let expectation = Expectation { release, text: Text::default(), checks: Vec::new() };
@@ -167,50 +183,57 @@ impl Reader {
         Ok(())
     }
 
-    /// A line after the steps: a cause, an expectation, the text of one, or a condition.
+    /// Parses a line after the story's steps. It belongs to the latest expectation, solution or
+    /// mistake, exercise, or cause, whichever is the first of these to exist.
     fn ending(
         &mut self,
         number: usize,
-        first: Word<'_>,
+        keyword: Word<'_>,
         line: &str,
         words: Words<'_>,
     ) -> Result<(), ParseError> {
-        if first.text == "expect" {
+        if keyword.text == "expect" {
             return self.expect(number, words);
         }
-        let expectation = self.expectations.last_mut().map(|(_, expectation)| expectation);
-        let step = self.steps.last_mut().map(|(_, step)| step);
-        let answer = step.filter(|step| step.role != Role::Plain);
-        match (first.text, expectation, &mut self.exercise, answer) {
-            ("text", Some(expectation), ..) => append(&mut expectation.text, line, words),
-            ("cause", None, None, _) => self.cause(words),
-            ("exercise", None, None, _) => self.begin_exercise(first, words),
-            ("text", None, None, _) => {
-                let cause = self.causes.last_mut().expect("one has begun: what else had ended?");
-                append(&mut cause.text, line, words)
-            }
-            ("solution" | "mistake", None, Some(_), _) => {
+
+        if let Some((_, expectation)) = self.expectations.last_mut() {
+            return parse_expectation_line(expectation, keyword, line, words);
+        }
+
+        let Some(exercise) = &mut self.exercise else {
+            return match keyword.text {
+                "cause" => self.cause(words),
+                "exercise" => self.begin_exercise(keyword, words),
+                "text" => {
+                    let cause =
+                        self.causes.last_mut().expect("only a cause can have ended the steps");
+                    append(&mut cause.text, line, words)
+                }
+                _ => Err(keyword.expected("expect-after-steps")),
+            };
+        };
+
+        let last_step = self.steps.last_mut().map(|(_, step)| step);
+        let solution_or_mistake = last_step.filter(|step| step.role != Role::Plain);
+        match (keyword.text, solution_or_mistake) {
+            ("solution" | "mistake", _) => {
                 words.finish()?;
-                let role = if first.text == "solution" { Role::Solution } else { Role::Mistake };
+                let role = if keyword.text == "solution" { Role::Solution } else { Role::Mistake };
                 self.steps.push((number, Step { optional: true, role, ..Step::default() }));
                 Ok(())
             }
-            ("step" | "optional" | "opening" | "cause" | "exercise", ..)
-            | ("title" | "hint", Some(_), ..)
-            | (_, None, None, _) => Err(first.expected("expect-after-steps")),
-            (_, Some(expectation), ..) => {
-                expectation.checks.push(check(number, Words::of(number, line))?);
-                Ok(())
+            ("step" | "optional" | "opening" | "cause" | "exercise", _) => {
+                Err(keyword.expected("expect-after-steps"))
             }
-            ("title", None, _, Some(step)) => append(&mut step.title, line, words),
-            ("text", None, _, Some(step)) => append(&mut step.text, line, words),
-            (_, None, _, Some(step)) => line_of_step(step, first, line, words),
-            (_, None, Some(exercise), None) => exercise.line(first, line, words),
+            ("title", Some(step)) => append(&mut step.title, line, words),
+            ("text", Some(step)) => append(&mut step.text, line, words),
+            (_, Some(step)) => line_of_step(step, keyword, line, words),
+            (_, None) => exercise.line(keyword, line, words),
         }
     }
 
-    /// Keeps the names in a line that its parsed form has lost: of the cluster, and of releases for
-    /// which others stand.
+    /// Records the names that parsing drops from a line: the cluster name of a TiUP command, and
+    /// unknown releases, which are replaced by known ones.
     fn note_names(&mut self, number: usize, line: &str) {
         if self.cluster_name.is_none() {
             self.cluster_name = commands::cluster_name(line).map(str::to_owned);
@@ -223,11 +246,11 @@ impl Reader {
         }
     }
 
-    /// `exercise`, or `exercise STEP`
-    fn begin_exercise(&mut self, first: Word<'_>, words: Words<'_>) -> Result<(), ParseError> {
-        let before = words.peek().is_some().then(|| self.step_number(words)).transpose()?;
+    /// Parses the rest of `exercise [STEP]`.
+    fn begin_exercise(&mut self, keyword: Word<'_>, words: Words<'_>) -> Result<(), ParseError> {
+        let before = if words.peek().is_some() { Some(self.step_number(words)?) } else { None };
         match self.exercise.replace(exercise::Reader::new(before)) {
-            Some(_) => Err(twice(first)),
+            Some(_) => Err(twice(keyword)),
             None => Ok(()),
         }
     }
@@ -236,47 +259,51 @@ impl Reader {
         self.steps.push((number, Step { optional, ..Step::default() }));
     }
 
-    fn header(&mut self, first: Word<'_>, mut words: Words<'_>) -> Result<(), ParseError> {
-        let is_new = match first.text {
+    /// Parses a line before the first step: a setting, which may appear once, or a part of the
+    /// cluster.
+    fn header(&mut self, keyword: Word<'_>, mut words: Words<'_>) -> Result<(), ParseError> {
+        let is_new = match keyword.text {
             "scenario" => self.id.replace(id(&mut words)?).is_none(),
             "seed" => self.seed.replace(words.count("expect-seed")?).is_none(),
             "end" => self.end.replace(Millis(words.span()?)).is_none(),
             "minutes" => self.minutes.replace(words.quantity("expect-number")?).is_none(),
             "input" => self.input.replace(input_mode(&mut words)?).is_none(),
             "releases" => self.releases.replace(Releases::read(&mut words)?).is_none(),
-            "max-replicas" => return self.cluster.max_replicas(first, words),
-            "cores" => return self.cluster.cores(first, words),
+            "max-replicas" => return self.cluster.max_replicas(keyword, words),
+            "cores" => return self.cluster.cores(keyword, words),
             "raft-log-gc-count-limit" => {
-                return self.cluster.raft_log_gc_count_limit(first, words);
+                return self.cluster.raft_log_gc_count_limit(keyword, words);
             }
-            "pd" => return self.cluster.pd(first, words),
+            "pd" => return self.cluster.pd(keyword, words),
             "store" => return self.cluster.store(words),
             "table" => return self.cluster.table(words),
             "region" => return self.cluster.region(words),
-            _ => return Err(first.expected(HEADER)),
+            _ => return Err(keyword.expected(HEADER)),
         };
         words.finish()?;
-        if is_new { Ok(()) } else { Err(twice(first)) }
+        if is_new { Ok(()) } else { Err(twice(keyword)) }
     }
 
-    /// `title en …` and its kind. Lines of one kind and language go on with each other.
-    fn text(&mut self, first: Word<'_>, line: &str, words: Words<'_>) -> Result<(), ParseError> {
+    /// Parses a `title`, `text` or `opening` line into the current step, or into the scenario if
+    /// there is no step yet. A repeated line continues the text.
+    fn text(&mut self, keyword: Word<'_>, line: &str, words: Words<'_>) -> Result<(), ParseError> {
         let step = self.steps.last_mut().map(|(_, step)| step);
-        let text = match (first.text, step) {
+        let text = match (keyword.text, step) {
             ("title", Some(step)) => &mut step.title,
             ("text", Some(step)) => &mut step.text,
             ("title", None) => &mut self.title,
             ("opening", None) => &mut self.opening,
-            ("text", None) => return Err(first.expected("expect-step-first")),
-            _ => return Err(first.expected("expect-opening")),
+            ("text", None) => return Err(keyword.expected("expect-step-first")),
+            _ => return Err(keyword.expected("expect-opening")),
         };
         append(text, line, words)
     }
 
-    fn finish(mut self, end: (usize, usize)) -> Result<Scenario, ParseError> {
+    /// Checks that the file is complete, and builds the scenario with defaults for omitted lines.
+    fn finish(mut self, end_of_file: (usize, usize)) -> Result<Scenario, ParseError> {
         let missing = |what| {
-            let problem = Problem::Missing(what);
-            ParseError { line: end.0, column: end.1, problem }
+            let (line, column) = end_of_file;
+            ParseError { line, column, problem: Problem::Missing(what) }
         };
         let id = self.id.ok_or_else(|| missing("`scenario ID`"))?;
         for (line, expectation) in &self.expectations {
@@ -285,6 +312,7 @@ impl Reader {
                 return Err(ParseError { line: *line, column: 1, problem });
             }
         }
+
         // Mistakes come last, so that adding one changes the number of no other step.
         self.steps.order_by_key(|(_, step)| step.role);
         Ok(Scenario {
@@ -298,7 +326,7 @@ impl Reader {
             opening: self.opening,
             seed: self.seed.unwrap_or(SEED),
             end: self.end.unwrap_or(END),
-            setup: self.cluster.finish(end)?,
+            setup: self.cluster.finish(end_of_file)?,
             steps: self.steps.into_iter().map(|(_, step)| named(step)).collect(),
             causes: self.causes,
             exercise: self.exercise.map(exercise::Reader::finish).transpose()?,
@@ -308,42 +336,63 @@ impl Reader {
     }
 }
 
-/// A line of a step other than its title and text.
+/// Parses a line below `expect RELEASE`: its text, or a condition.
+fn parse_expectation_line(
+    expectation: &mut Expectation,
+    keyword: Word<'_>,
+    line: &str,
+    words: Words<'_>,
+) -> Result<(), ParseError> {
+    match keyword.text {
+        "text" => append(&mut expectation.text, line, words),
+        "step" | "optional" | "opening" | "cause" | "exercise" | "title" | "hint" => {
+            Err(keyword.expected("expect-after-steps"))
+        }
+        _ => {
+            expectation.checks.push(check(keyword.line, Words::of(keyword.line, line))?);
+            Ok(())
+        }
+    }
+}
+
+/// Parses a line of a step other than its title and text. A line without a known keyword is a
+/// command, query or wait.
 fn line_of_step(
     step: &mut Step,
-    first: Word<'_>,
+    keyword: Word<'_>,
     line: &str,
     mut words: Words<'_>,
 ) -> Result<(), ParseError> {
-    match first.text {
+    match keyword.text {
         "manual" => {
-            let from = words.word("expect-command")?.column - 1;
-            step.manual.push((step.lines.len(), line.trim_end().chars().skip(from).collect()));
+            let start = words.word("expect-command")?.column - 1;
+            let command = line.trim_end().chars().skip(start).collect();
+            step.manual.push((step.lines.len(), command));
         }
-        "look" => step.looks.push(Look { line: first.line, ..Look::read(words)? }),
-        "say" | "broken" | "whole" => story::text_of_look(step, first, line, words)?,
-        "check" => super::check::read(step, first, line, words)?,
-        word if lesson::KEYWORDS.contains(&word) => lesson::read(step, first, line, words)?,
+        "look" => step.looks.push(Look { line: keyword.line, ..Look::read(words)? }),
+        "say" | "broken" | "whole" => story::text_of_look(step, keyword, line, words)?,
+        "check" => super::check::read(step, keyword, line, words)?,
+        word if lesson::KEYWORDS.contains(&word) => lesson::read(step, keyword, line, words)?,
         _ => {
-            let request = parse_line(first.line, line)?;
+            let request = parse_line(keyword.line, line)?;
             let written = line.trim().to_owned();
-            step.lines.push(Line { number: first.line, written, request, checks: Vec::new() });
+            step.lines.push(Line { number: keyword.line, written, request, checks: Vec::new() });
         }
     }
     Ok(())
 }
 
 fn input_mode(words: &mut Words<'_>) -> Result<InputMode, ParseError> {
-    let what = "expect-input-mode";
-    let word = words.word(what)?;
+    let expected = "expect-input-mode";
+    let word = words.word(expected)?;
     match word.text {
         "clicks" => Ok(InputMode::Clicks),
         "commands" => Ok(InputMode::Commands),
-        _ => Err(word.expected(what)),
+        _ => Err(word.expected(expected)),
     }
 }
 
-/// A condition, or `not` and one.
+/// Parses `[not] CONDITION` up to the end of the line.
 pub(super) fn check(number: usize, mut words: Words<'_>) -> Result<Check, ParseError> {
     let holds = !words.skip("not");
     let condition = condition(&mut words)?;
@@ -351,43 +400,51 @@ pub(super) fn check(number: usize, mut words: Words<'_>) -> Result<Check, ParseE
     Ok(Check { number, holds, condition })
 }
 
-/// Reads `en …` or `zh …` and goes on with what there is of that language.
+/// Parses `en …` or `zh …`, and appends the rest of the line to that language of `text`.
 pub(super) fn append(text: &mut Text, line: &str, mut words: Words<'_>) -> Result<(), ParseError> {
-    let what = "expect-language";
-    let language = words.word(what)?;
-    let kept = match language.text {
+    let expected = "expect-language";
+    let language = words.word(expected)?;
+    let target = match language.text {
         "en" => &mut text.en,
         "zh" => &mut text.zh,
-        _ => return Err(language.expected(what)),
+        _ => return Err(language.expected(expected)),
     };
-    let begin = words.word("expect-text")?;
-    // Chinese has no space between two lines, but beside a Latin word or a number.
+    let first_word = words.word("expect-text")?;
+
+    // English lines are joined with a space. Chinese lines get one only next to a Latin word or a
+    // number, and never next to Chinese punctuation.
     let is_latin = |c: char| c.is_ascii_alphanumeric() || c == '`';
-    let is_mark = |c: char| "，。、；：！？（）“”".contains(c);
-    let is_joined = (kept.ends_with(is_latin) || begin.text.starts_with(is_latin))
-        && !kept.ends_with(is_mark)
-        && !begin.text.starts_with(is_mark);
-    if !kept.is_empty() && (language.text == "en" || is_joined) {
-        kept.push(' ');
+    let is_punctuation = |c: char| "，。、；：！？（）“”".contains(c);
+    let touches_latin = (target.ends_with(is_latin) || first_word.text.starts_with(is_latin))
+        && !target.ends_with(is_punctuation)
+        && !first_word.text.starts_with(is_punctuation);
+    if !target.is_empty() && (language.text == "en" || touches_latin) {
+        target.push(' ');
     }
-    kept.extend(line.trim_end().chars().skip(begin.column - 1));
+    target.extend(line.trim_end().chars().skip(first_word.column - 1));
     Ok(())
 }
 
-/// A step without a title is called by its first command.
+/// Gives a step without a title its first command as the title.
 fn named(step: Step) -> Step {
-    let first =
+    let default_title =
         step.lines.first().map_or(super::NO_TITLE.to_owned(), |line| line.request.to_string());
-    Step { title: step.title.or(|| first), ..step }
+    Step { title: step.title.or(|| default_title), ..step }
 }
 
+/// Parses a scenario ID: lowercase letters, digits and `-`.
 fn id(words: &mut Words<'_>) -> Result<String, ParseError> {
-    let what = "expect-scenario-id";
-    let word = words.word(what)?;
-    let is_id = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
-    if word.text.chars().all(is_id) { Ok(word.text.to_owned()) } else { Err(word.expected(what)) }
+    let expected = "expect-scenario-id";
+    let word = words.word(expected)?;
+    let is_allowed = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
+    if word.text.chars().all(is_allowed) {
+        Ok(word.text.to_owned())
+    } else {
+        Err(word.expected(expected))
+    }
 }
 
-pub(super) fn twice(word: Word<'_>) -> ParseError {
+/// The error for a word that may appear only once.
+pub(crate) fn twice(word: Word<'_>) -> ParseError {
     word.error(Problem::Twice(format!("`{}`", word.text)))
 }

@@ -7,10 +7,11 @@ use commands::ParseError;
 use commands::words::Words;
 use sim::Release;
 
-/// The text key of what is expected in place of an unknown release.
+/// The text key of the error for an unknown release.
 pub(super) const RELEASE: &str = "expect-listed-release";
 
-/// One release, or the release with a bug and the release with its fix. Reads as a slice.
+/// One release, or the release with a bug and the release with its fix. A single release is stored
+/// twice. Dereferences to a slice of one or two releases.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Releases([Release; 2]);
 
@@ -26,28 +27,30 @@ impl Releases {
 
     /// The release with the bug and the release with the fix, if there are two.
     pub fn pair(self) -> Option<[Release; 2]> {
-        (self.0[0] != self.0[1]).then_some(self.0)
+        let Releases([faulty, fixed]) = self;
+        (faulty != fixed).then_some([faulty, fixed])
     }
 
     /// Two releases for a user who asks for a comparison. A single release comes first, and is
     /// compared with the newest default release other than itself.
     pub fn compared(self) -> [Release; 2] {
-        let (own, [older, newer]) = (self.0[0], Releases::default().0);
-        self.pair().unwrap_or([own, if own == newer { older } else { newer }])
+        let Releases([first, _]) = self;
+        let Releases([older, newer]) = Releases::default();
+        self.pair().unwrap_or([first, if first == newer { older } else { newer }])
     }
 
     pub fn names(self) -> Vec<&'static str> {
         self.into_iter().map(Release::name).collect()
     }
 
-    /// Reads `RELEASE [RELEASE]`.
+    /// Parses `RELEASE [RELEASE]`.
     pub(super) fn read(words: &mut Words<'_>) -> Result<Releases, ParseError> {
-        let release = |words: &mut Words<'_>| {
+        let parse_release = |words: &mut Words<'_>| {
             let word = words.word(RELEASE)?;
             Release::from_name(word.text).ok_or_else(|| word.expected(RELEASE))
         };
-        let first = release(words)?;
-        let second = if words.peek().is_some() { release(words)? } else { first };
+        let first = parse_release(words)?;
+        let second = if words.peek().is_some() { parse_release(words)? } else { first };
         Ok(Releases::two(first, second))
     }
 }

@@ -1,9 +1,10 @@
-//! What a scenario's figure says of each step: where to look, and one sentence about it.
+//! The lines that direct a scenario's figure. A `look` line selects the *scene* that is shown after
+//! a step; `say` gives its caption, and `broken` or `whole` the outcome for its release.
 //!
 //! ```text
 //! step
 //! title en Zone one fails. Nothing can be written
-//! look all on 5,6,8              # tables, and the stores on which their replicas are meant
+//! look all on 5,6,8              # the tables, and the stores whose replicas are highlighted
 //! say en Each table has three of its six replicas left. To write, it needs four.
 //!
 //! step
@@ -14,7 +15,7 @@
 //! look 8.5.8 tpcc.stock on 503
 //! whole en All replicas are back
 //!
-//! cause 5                        # after the steps: why it came to this, and the step to look at
+//! cause 5                        # after the steps: a cause, and the step that shows it
 //! text en …
 //! ```
 
@@ -29,61 +30,62 @@ pub use commands::look::Subject;
 use commands::look::{Layer, Layers, Measure};
 use commands::words::{List, Word, Words, table_name};
 
-/// What the figure points at when a step is done, in both releases or in one.
+/// A parsed `look` line: the scene that the figure shows after a step, for one release or both.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Look {
-    /// Its line in the file, from 1.
+    /// The line number in the file, from 1.
     pub line: usize,
-    /// The release that it is about; `None` while both are the same.
+    /// The release that the scene is about; `None` while both releases behave alike.
     pub release: Option<Release>,
     /// Whether the picture leaves the other release out, so that a later step can reveal it.
     pub is_only: bool,
     pub subject: Subject,
-    /// The stores on which that is meant.
+    /// The stores on which the subject is highlighted.
     pub stores: Vec<StoreId>,
-    /// The Region that is seen from close by.
+    /// The Region that is shown enlarged.
     pub open: Option<RegionId>,
-    /// The layers that are added to those of the distance.
+    /// Layers to show in addition to the zoom level's defaults.
     pub with: Layers,
-    /// The layers of the distance that are left out.
+    /// Default layers of the zoom level to hide.
     pub without: Layers,
-    /// The large value of a contrast, if the picture is not to choose one.
+    /// The headline figure that contrasts the releases; `None` lets the picture choose.
     pub measure: Option<Measure>,
-    /// How the release stands, in a few words, and whether that is well.
+    /// Whether the cluster is healthy under this release, and a few words on its state.
     pub outcome: Option<(Health, Text)>,
-    /// What there is to see, in one sentence.
+    /// The caption.
     pub sentence: Text,
 }
 
-/// How a release stands.
+/// The cluster's health as the author states it, with the keyword `broken` or `whole`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Health {
     Broken,
     Whole,
 }
 
-/// One of the reasons why it came to this.
+/// One of the causes of the story's outcome.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cause {
     /// The reason, in one sentence.
     pub text: Text,
-    /// The step after which it can be seen, from 0.
+    /// The index of the step after which the cause is visible.
     pub step: usize,
 }
 
 impl Look {
-    /// `look [[only] RELEASE] TABLES on STORES [open REGION] [with LAYERS] [without LAYERS]
-    /// [by MEASURE]`, or another [`Subject`] in place of tables.
+    /// Parses the rest of `look [[only] RELEASE] TABLES on STORES [open REGION] [with LAYERS]
+    /// [without LAYERS] [by MEASURE]`. Another [`Subject`] may replace the tables.
     pub(super) fn read(mut words: Words<'_>) -> Result<Look, ParseError> {
-        let what = "expect-look";
+        let expected = "expect-look";
         let is_only = words.skip("only");
         let release = words.peek().and_then(|word| Release::from_name(word.text));
         if release.is_some() {
             words.next();
         } else if is_only {
-            return Err(words.expected(what));
+            return Err(words.expected(expected));
         }
-        let word = words.word(what)?;
+
+        let word = words.word(expected)?;
         let subject = match word.text {
             "all" => Subject::Tables(Vec::new()),
             "states" => Subject::States,
@@ -94,9 +96,10 @@ impl Look {
                 Subject::Tables(names.collect::<Result<_, _>>()?)
             }
         };
-        words.demand("on", what)?;
+        words.demand("on", expected)?;
         let stores = words.stores()?;
-        let open = words.skip("open").then(|| words.region()).transpose()?;
+
+        let open = if words.skip("open") { Some(words.region()?) } else { None };
         let mut look = Look { release, is_only, subject, stores, open, ..Look::default() };
         if words.skip("with") {
             look.with = read_layers(&mut words)?;
@@ -114,34 +117,37 @@ impl Look {
     }
 }
 
+/// Parses a comma-separated list of layer names.
 fn read_layers(words: &mut Words<'_>) -> Result<Layers, ParseError> {
     let word = words.word("expect-layers")?;
-    word.text.split(',').try_fold(Layers::default(), |layers, name| {
+    let mut layers = Layers::default();
+    for name in word.text.split(',') {
         let layer = Layer::ALL.into_iter().find(|layer| layer.name() == name);
-        Ok(layers.with(layer.ok_or_else(|| word.expected("expect-layers"))?, true))
-    })
+        layers = layers.with(layer.ok_or_else(|| word.expected("expect-layers"))?, true);
+    }
+    Ok(layers)
 }
 
-/// `say en …`, `broken en …` and `whole en …`, which belong to the `look` before them.
+/// Parses a `say`, `broken` or `whole` line into the scene of the preceding `look` line.
 pub(super) fn text_of_look(
     step: &mut Step,
-    first: Word<'_>,
+    keyword: Word<'_>,
     line: &str,
     words: Words<'_>,
 ) -> Result<(), ParseError> {
-    let Some(look) = step.looks.last_mut() else {
-        return Err(first.expected("expect-look-first"));
+    let Some(scene) = step.looks.last_mut() else {
+        return Err(keyword.expected("expect-look-first"));
     };
-    let outcome = match first.text {
+    let outcome = match keyword.text {
         "broken" => Health::Broken,
         "whole" => Health::Whole,
-        _ => return append(&mut look.sentence, line, words),
+        _ => return append(&mut scene.sentence, line, words),
     };
-    let (_, text) = look.outcome.get_or_insert((outcome, Text::default()));
+    let (_, text) = scene.outcome.get_or_insert((outcome, Text::default()));
     append(text, line, words)
 }
 
-/// The line of the file.
+/// Prints the `look` line.
 impl fmt::Display for Look {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(if self.is_only { "look only " } else { "look " })?;
@@ -156,6 +162,7 @@ impl fmt::Display for Look {
             Subject::Lookups => f.write_str("lookups")?,
         }
         write!(f, " on {}", List(&self.stores))?;
+
         if let Some(region) = self.open {
             write!(f, " open {region}")?;
         }
@@ -165,6 +172,9 @@ impl fmt::Display for Look {
                 write!(f, " {word} {}", List(&names))?;
             }
         }
-        self.measure.map_or(Ok(()), |measure| write!(f, " by {}", measure.name()))
+        if let Some(measure) = self.measure {
+            write!(f, " by {}", measure.name())?;
+        }
+        Ok(())
     }
 }

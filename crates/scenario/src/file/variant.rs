@@ -1,4 +1,5 @@
-//! Variants of a scenario: `vary` lines declare names, and `{NAME}` stands for a name's value.
+//! Variants of a scenario: `vary` lines declare names, and `{NAME}` stands for a name's value. The
+//! variant number seeds the choice of values, so that learners get different versions of a task.
 //!
 //! ```text
 //! vary A,B,C from 1..9 in order
@@ -16,18 +17,19 @@ use sim::sorted::Order;
 
 use super::reader::{check_line, check_whole, twice};
 
-/// The most values of one `vary` line, and the most names of a file.
+/// The maximum number of values on one `vary` line.
 const MOST_VALUES: usize = 10_000;
+/// The maximum number of names in a file.
 const MOST_NAMES: usize = 200;
-/// The longest value, in bytes. Values can contain earlier ones, and must not grow without end.
+/// Values can contain earlier ones, so without a limit they could grow exponentially.
 const LONGEST_VALUE: usize = 120;
 
-/// The text of a scenario file that selects one of its variants.
+/// Returns the text of a scenario file with a `variant` line that selects `variant`.
 pub fn with_variant(text: &str, variant: u32) -> String {
     if variant == 0 && !text.lines().any(|line| is_line_of("variant", line)) {
         return text.to_owned();
     }
-    // The last `variant` line counts, and at the end it moves no other line.
+    // The last `variant` line wins, and appending it keeps all line numbers.
     format!("{}\nvariant {variant}\n", text.trim_end())
 }
 
@@ -40,7 +42,8 @@ fn is_line_of(keyword: &str, line: &str) -> bool {
     line.split_whitespace().next() == Some(keyword)
 }
 
-/// The text with the values of its variant, and that variant. Each line keeps its number.
+/// Substitutes the selected variant's values. Returns the new text and the variant number.
+/// `vary`, `variant` and comment lines become empty, so that each line keeps its number.
 pub(super) fn expand(text: &str) -> Result<(Cow<'_, str>, u32), ParseError> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let mut variant = None;
@@ -53,17 +56,18 @@ pub(super) fn expand(text: &str) -> Result<(Cow<'_, str>, u32), ParseError> {
     if variant.is_none() && !varies(text) {
         return Ok((text.into(), 0));
     }
+
     let variant = variant.unwrap_or(0);
-    let mut values = Values { variant, draws: u64::from(variant) << 32, named: Vec::new() };
+    let mut bindings = Values { variant, draws: u64::from(variant) << 32, named: Vec::new() };
     let mut expanded = String::new();
     for (line, number) in text.lines().zip(1..) {
         if !is_comment(line) {
             check_line(number, line)?;
         }
         if is_line_of("vary", line) {
-            values.declare(Words::of(number, &values.fill(line)))?;
+            bindings.declare(Words::of(number, &bindings.fill(line)))?;
         } else if !is_line_of("variant", line) && !is_comment(line) {
-            expanded.push_str(&values.fill(line));
+            expanded.push_str(&bindings.fill(line));
         }
         expanded.push('\n');
         check_whole(&expanded)?;
@@ -75,72 +79,88 @@ fn is_comment(line: &str) -> bool {
     line.trim_start().starts_with('#')
 }
 
+/// Parses a variant number.
 pub(crate) fn read_number(words: &mut Words<'_>) -> Result<u32, ParseError> {
-    let what = "expect-variant";
-    let word = words.word(what)?;
-    u32::try_from(number(word, word.text, what)?).map_err(|_| word.expected(what))
+    let expected = "expect-variant";
+    let word = words.word(expected)?;
+    u32::try_from(number(word, word.text, expected)?).map_err(|_| word.expected(expected))
 }
 
-/// The names that have been declared so far.
+/// The names that have been declared so far, with their values in one variant.
 struct Values {
     variant: u32,
-    /// The input of the latest draw.
+    /// The input of the latest pseudo-random draw. Its high 32 bits start as the variant number.
     draws: u64,
+    /// Each name with its value.
     named: Vec<(String, String)>,
 }
 
 impl Values {
-    /// `vary NAMES from VALUES [in order|in a row]`
+    /// Parses `vary NAMES from VALUES [in order|in a row]`, and binds each name to a different one
+    /// of the values. `in order` keeps the order of VALUES; `in a row` takes adjacent ones.
     fn declare(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
         words.next();
-        let list = words.word("expect-vary-names")?;
-        let names: Vec<&str> = list.text.split(',').collect();
+        let names_word = words.word("expect-vary-names")?;
+        let names: Vec<&str> = names_word.text.split(',').collect();
         words.keyword("from", "vary A,B from 1..9")?;
-        let from = words.word("expect-vary-values")?;
-        let offered = values(from)?;
+        let values_word = words.word("expect-vary-values")?;
+        let candidates = values(values_word)?;
         let is_ordered = words.skip("in");
-        let is_row = is_ordered && words.skip("a");
+        let is_adjacent = is_ordered && words.skip("a");
         if is_ordered {
-            words.keyword(if is_row { "row" } else { "order" }, "vary A,B from 1..9 in order")?;
+            words.keyword(
+                if is_adjacent { "row" } else { "order" },
+                "vary A,B from 1..9 in order",
+            )?;
         }
         words.finish()?;
-        if offered.len() < names.len() {
-            return Err(from.expected("expect-vary-enough"));
+        if candidates.len() < names.len() {
+            return Err(values_word.expected("expect-vary-enough"));
         }
-        let mut places = if is_row {
-            let first = self.choose(1, offered.len() - names.len() + 1)[0];
+
+        let mut indices = if is_adjacent {
+            let first = self.choose(1, candidates.len() - names.len() + 1)[0];
             (first..first + names.len()).collect()
         } else {
-            self.choose(names.len(), offered.len())
+            self.choose(names.len(), candidates.len())
         };
         if is_ordered {
-            places.order();
+            indices.order();
         }
-        for (text, place) in names.into_iter().zip(places) {
-            let is_part = |c: char| c.is_ascii_uppercase() || c.is_ascii_digit() || c == '_';
-            if !text.starts_with(|c: char| c.is_ascii_uppercase()) || !text.chars().all(is_part) {
-                return Err(list.expected("expect-vary-names"));
+
+        for (name, index) in names.into_iter().zip(indices) {
+            let is_name_char = |c: char| c.is_ascii_uppercase() || c.is_ascii_digit() || c == '_';
+            if !name.starts_with(|c: char| c.is_ascii_uppercase())
+                || !name.chars().all(is_name_char)
+            {
+                return Err(names_word.expected("expect-vary-names"));
             }
-            if self.get(text).is_some() {
-                return Err(twice(Word { text, ..list }));
+            if self.get(name).is_some() {
+                return Err(twice(Word { text: name, ..names_word }));
             }
             if self.named.len() == MOST_NAMES {
-                return Err(list.error(Problem::Limit { what: "limit-vary", most: MOST_NAMES }));
+                return Err(
+                    names_word.error(Problem::Limit { what: "limit-vary", most: MOST_NAMES })
+                );
             }
-            self.named.push((text.to_owned(), offered[place].clone()));
+            self.named.push((name.to_owned(), candidates[index].clone()));
         }
         Ok(())
     }
 
-    /// Different places below `of`: the first ones in variant 0, else the start of a shuffle.
-    fn choose(&mut self, count: usize, of: usize) -> Vec<usize> {
-        let mut places: Vec<usize> = (0..of).collect();
-        for at in (0..count).filter(|_| self.variant != 0) {
-            self.draws += 1;
-            places.swap(at, at + (mix(self.draws) % (of - at) as u64) as usize);
+    /// Chooses `count` distinct indices below `len`. Variant 0 takes the first ones; any other
+    /// variant takes the start of a Fisher-Yates shuffle.
+    fn choose(&mut self, count: usize, len: usize) -> Vec<usize> {
+        let mut indices: Vec<usize> = (0..len).collect();
+        if self.variant != 0 {
+            for index in 0..count {
+                self.draws += 1;
+                let offset = mix(self.draws) % (len - index) as u64;
+                indices.swap(index, index + offset as usize);
+            }
         }
-        places.truncate(count);
-        places
+        indices.truncate(count);
+        indices
     }
 
     fn get(&self, name: &str) -> Option<&str> {
@@ -150,29 +170,29 @@ impl Values {
     /// Replaces each declared `{NAME}`. Other braces stay, since commands can contain JSON.
     fn fill(&self, line: &str) -> String {
         let mut parts = line.split('{');
-        let mut filled = parts.next().unwrap_or_default().to_owned();
+        let mut result = parts.next().unwrap_or_default().to_owned();
         for part in parts {
             match part.split_once('}').and_then(|(name, rest)| Some([self.get(name)?, rest])) {
-                Some(replaced) => filled.extend(replaced),
-                None => filled.extend(["{", part]),
+                Some(value_and_rest) => result.extend(value_and_rest),
+                None => result.extend(["{", part]),
             }
         }
-        filled
+        result
     }
 }
 
-/// `1..9`, which includes both ends, or words separated by commas.
+/// Parses a comma-separated list of words and inclusive ranges, such as `1..9`, into its values.
 fn values(word: Word<'_>) -> Result<Vec<String>, ParseError> {
-    let what = "expect-vary-values";
+    let expected = "expect-vary-values";
     let mut values = Vec::new();
     for part in word.text.split(',') {
         match part.split_once("..") {
             Some((first, last)) => {
-                let range = number(word, first, what)?..=number(word, last, what)?;
+                let range = number(word, first, expected)?..=number(word, last, expected)?;
                 values.extend(range.take(MOST_VALUES + 1).map(|value| value.to_string()));
             }
             None if (1..=LONGEST_VALUE).contains(&part.len()) => values.push(part.to_owned()),
-            None => return Err(word.expected(what)),
+            None => return Err(word.expected(expected)),
         }
         if MOST_VALUES < values.len() {
             return Err(word.error(Problem::Limit { what: "limit-vary-values", most: MOST_VALUES }));
@@ -181,7 +201,7 @@ fn values(word: Word<'_>) -> Result<Vec<String>, ParseError> {
     Ok(values)
 }
 
-/// Spreads neighbouring numbers over all 64 bits: the output function of SplitMix64.
+/// The output function of SplitMix64, which spreads neighboring numbers over all 64 bits.
 pub fn mix(number: u64) -> u64 {
     let mut bits = number.wrapping_add(0x9e37_79b9_7f4a_7c15);
     bits = (bits ^ bits >> 30).wrapping_mul(0xbf58_476d_1ce4_e5b9);

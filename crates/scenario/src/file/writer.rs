@@ -1,5 +1,5 @@
-//! Writes a scenario as the file it could be read from: what [`Scenario::parse`] makes of it is the
-//! same scenario, but for the numbers of its lines.
+//! Prints a scenario as a scenario file. [`Scenario::parse`] turns the output back into the same
+//! scenario, except for line numbers.
 
 use std::fmt;
 
@@ -22,12 +22,16 @@ impl fmt::Display for Scenario {
         if self.variant != 0 {
             writeln!(f, "variant {}", self.variant)?;
         }
-        self.minutes.map_or(Ok(()), |minutes| writeln!(f, "minutes {minutes}"))?;
+        if let Some(minutes) = self.minutes {
+            writeln!(f, "minutes {minutes}")?;
+        }
         if self.input == InputMode::Commands {
             writeln!(f, "input commands")?;
         }
+
         writeln!(f)?;
         write_setup(f, &self.setup)?;
+
         for step in self.steps.iter().filter(|step| step.role == Role::Plain) {
             writeln!(f)?;
             write_step(f, step, self)?;
@@ -36,17 +40,20 @@ impl fmt::Display for Scenario {
             writeln!(f, "\ncause {}", cause.step + 1)?;
             write_text(f, "text", &cause.text)?;
         }
+
         if let Some(exercise) = &self.exercise {
             write!(f, "\n{exercise}")?;
         }
+        // Solutions and mistakes follow the exercise that they belong to.
         for step in self.steps.iter().filter(|step| step.role != Role::Plain) {
             writeln!(f)?;
             write_step(f, step, self)?;
         }
-        for expected in &self.expectations {
-            writeln!(f, "\nexpect {}", expected.release.name())?;
-            write_text(f, "text", &expected.text)?;
-            for check in &expected.checks {
+
+        for expectation in &self.expectations {
+            writeln!(f, "\nexpect {}", expectation.release.name())?;
+            write_text(f, "text", &expectation.text)?;
+            for check in &expectation.checks {
                 writeln!(f, "    {check}")?;
             }
         }
@@ -54,10 +61,11 @@ impl fmt::Display for Scenario {
     }
 }
 
-pub(super) fn write_text(f: &mut fmt::Formatter<'_>, what: &str, text: &Text) -> fmt::Result {
+/// Prints one line, `KEYWORD LANGUAGE TEXT`, for each language that `text` has.
+pub(super) fn write_text(f: &mut fmt::Formatter<'_>, keyword: &str, text: &Text) -> fmt::Result {
     for (language, text) in [("en", &text.en), ("zh", &text.zh)] {
         if !text.is_empty() {
-            writeln!(f, "{what} {language} {text}")?;
+            writeln!(f, "{keyword} {language} {text}")?;
         }
     }
     Ok(())
@@ -73,18 +81,20 @@ fn write_step(f: &mut fmt::Formatter<'_>, step: &Step, scenario: &Scenario) -> f
     write_text(f, "title", &step.title)?;
     write_text(f, "text", &step.text)?;
     lesson::write(f, step)?;
-    for look in &step.looks {
-        writeln!(f, "{look}")?;
-        match &look.outcome {
+    for scene in &step.looks {
+        writeln!(f, "{scene}")?;
+        match &scene.outcome {
             Some((Health::Broken, text)) => write_text(f, "broken", text)?,
             Some((Health::Whole, text)) => write_text(f, "whole", text)?,
             None => {}
         }
-        write_text(f, "say", &look.sentence)?;
+        write_text(f, "say", &scene.sentence)?;
     }
-    for at in 0..=step.lines.len() {
-        step.manual_before(at).try_for_each(|command| writeln!(f, "    manual {command}"))?;
-        let Some(line) = step.lines.get(at) else { break };
+
+    // The range includes `len()` for the `manual` commands after the last line.
+    for index in 0..=step.lines.len() {
+        step.manual_before(index).try_for_each(|command| writeln!(f, "    manual {command}"))?;
+        let Some(line) = step.lines.get(index) else { break };
         writeln!(f, "    {}", scenario.named(&line.request))?;
         line.checks.iter().try_for_each(|check| writeln!(f, "    {check}"))?;
     }
@@ -150,15 +160,19 @@ fn write_region(f: &mut fmt::Formatter<'_>, setup: &Setup, region: &RegionSetup)
     }
     let epoch = region.epoch;
     writeln!(f, " version {} conf_ver {} size {size_mib}", epoch.version, epoch.conf_ver)?;
+
+    // The peers go on an indented second line, with `voters` or `learners` where the role changes.
     write!(f, "   ")?;
-    let mut last = None;
+    let mut previous_keyword = None;
     for peer in &region.peers {
-        let word = members(peer);
-        if last.replace(word) != Some(word) {
-            write!(f, " {word}")?;
+        let keyword = members(peer);
+        if previous_keyword != Some(keyword) {
+            write!(f, " {keyword}")?;
+            previous_keyword = Some(keyword);
         }
         write!(f, " {}@{}", peer.id, peer.store)?;
     }
+
     if !missing.is_empty() {
         let missing: Vec<StoreId> = missing.iter().copied().collect();
         write!(f, " missing {}", List(&missing))?;
@@ -172,7 +186,7 @@ fn write_region(f: &mut fmt::Formatter<'_>, setup: &Setup, region: &RegionSetup)
     writeln!(f)
 }
 
-/// Files know voters and learners: one that begins in a joint state is written as if it had left.
+/// The file format has no joint consensus, so a peer in a joint state gets its final role.
 fn members(peer: &Peer) -> &'static str {
     match peer.role {
         PeerRole::Voter | PeerRole::IncomingVoter => "voters",
@@ -180,16 +194,19 @@ fn members(peer: &Peer) -> &'static str {
     }
 }
 
-/// The range in a file's words: by rows where a table of the scenario has it, else by its keys.
+/// Formats a key range as a table's index or rows if possible, otherwise as raw keys.
 fn range(setup: &Setup, start: &Key, end: &Key) -> String {
     for TableSetup { id, name, .. } in &setup.tables {
-        let (index, rows, past) =
-            (Key::table_prefix(*id), Key::record_prefix(*id), Key::table_prefix(TableId(id.0 + 1)));
-        if *start == index && *end == rows {
+        let index_start = Key::table_prefix(*id);
+        let rows_start = Key::record_prefix(*id);
+        let table_end = Key::table_prefix(TableId(id.0 + 1));
+        if *start == index_start && *end == rows_start {
             return format!("table {name} index");
         }
-        let from = if *start == rows { Some(String::new()) } else { row(*id, start) };
-        let to = if *end == past { Some(String::new()) } else { row(*id, end) };
+
+        // A bound that is the table's own is omitted.
+        let from = if *start == rows_start { Some(String::new()) } else { row(*id, start) };
+        let to = if *end == table_end { Some(String::new()) } else { row(*id, end) };
         if let (Some(from), Some(to)) = (from, to) {
             return format!("table {name} rows {from}..{to}");
         }
@@ -197,11 +214,14 @@ fn range(setup: &Setup, start: &Key, end: &Key) -> String {
     format!("keys {start}..{end}")
 }
 
-/// The number of the row that begins at this key, if it is one of the table's.
+/// The row number in `key`, if it is the key of a row of `table`.
 fn row(table: TableId, key: &Key) -> Option<String> {
-    // Groups of eight bytes, each followed by a mark: `t`, the table, `_r`, the row.
-    let groups = key.bytes().chunks(9).flat_map(|group| group.iter().take(8));
-    let raw: Vec<u8> = groups.skip(11).take(8).copied().collect();
-    let row = u64::from_be_bytes(raw.try_into().ok()?) ^ 1 << 63;
+    // An encoded key has a marker byte after every eight bytes. Without the markers it is `t`, the
+    // table ID, `_r`, and the row number in big-endian order with its sign bit flipped.
+    const PREFIX_LEN: usize = "t".len() + 8 + "_r".len();
+    const SIGN_BIT: u64 = 1 << 63;
+    let decoded = key.bytes().chunks(9).flat_map(|group| group.iter().take(8));
+    let row_bytes: Vec<u8> = decoded.skip(PREFIX_LEN).take(8).copied().collect();
+    let row = u64::from_be_bytes(row_bytes.try_into().ok()?) ^ SIGN_BIT;
     (*key == Key::record(table, row)).then(|| row.to_string())
 }

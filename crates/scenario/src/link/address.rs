@@ -6,28 +6,34 @@ use percent_encoding::percent_decode_str;
 /// Punctuation that a sentence puts around an address, and base64 padding.
 const PUNCTUATION: &str = ".,;:!?=*'\"`()[]{}<>。，、；：！？（）【】《》「」“”‘’…";
 
-/// The version and the code of the link in a text: `2` and `eNp…` for `https://…#v2.eNp…`.
+/// Finds the link in `text`. Returns its version and its encoded payload: `2` and `eNp…` for
+/// `https://…#v2.eNp…`.
 pub(super) fn link(text: &str) -> Option<(u64, String)> {
     let text = unescape(&unwrap(text));
     let fragment = text.split_once('#').map_or(text.as_str(), |(_, fragment)| fragment);
-    let marked = fragment.trim_start_matches(is_punctuation).strip_prefix('v')?;
-    let (version, rest) = marked.split_once('.')?;
-    let is_number = version.bytes().all(|byte| byte.is_ascii_digit());
+    let after_v = fragment.trim_start_matches(is_punctuation).strip_prefix('v')?;
+    let (version, rest) = after_v.split_once('.')?;
+    // `parse` alone would also accept a leading `+`.
+    if !version.bytes().all(|byte| byte.is_ascii_digit()) {
+        return None;
+    }
+    // Drop any tracking parameters that were appended.
     let code = rest.split(['&', '?']).next()?.trim_end_matches(is_punctuation);
-    Some((version.parse().ok().filter(|_| is_number)?, code.to_owned()))
+    Some((version.parse().ok()?, code.to_owned()))
 }
 
-/// The names, in lower case, and values of the parameters in a query or a whole address.
+/// The parameters in a query string or a whole URL, as pairs of lowercase name and value.
 pub(super) fn parameters(text: &str) -> Vec<(String, String)> {
     let text = unwrap(text);
     let query = text.split('#').next().unwrap_or_default();
-    // Escapes are decoded after splitting: a foreign value may hold an escaped `&at=`.
-    let parameter = |part: &str| {
+    // Decode escapes after splitting: another site's parameter may contain an escaped `&at=`.
+    let parse_parameter = |part: &str| {
         let (name, value) = part.split_once('=').unwrap_or((part, ""));
+        // `amp;` is left over where HTML has turned `&` into `&amp;`.
         let name = unescape(name).trim_start_matches("amp;").to_ascii_lowercase();
         (name, unescape(value).trim_end_matches(is_punctuation).to_owned())
     };
-    query.split(['?', '&']).map(parameter).collect()
+    query.split(['?', '&']).map(parse_parameter).collect()
 }
 
 /// Joins wrapped lines, without the `>` of a quoted mail.

@@ -1,4 +1,4 @@
-//! What is wrong with a link, in both languages. Nothing of such a link is opened.
+//! Errors in opening or creating a link, with messages in both languages.
 
 use std::fmt;
 
@@ -11,26 +11,27 @@ use commands::words::is_invisible;
 /// Why a link cannot be opened or made.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LinkError {
-    /// It does not begin as a link does.
+    /// The text does not begin with a link's version prefix.
     NotALink,
-    /// It is of a version that this edition does not know.
+    /// The link has a newer version than this program knows.
     Newer(u64),
-    /// It holds a course, where a run is wanted.
+    /// The link holds a course, but a run was expected.
     Course,
-    /// It is longer than a link may be, or its text is.
+    /// The link, or its decompressed text, exceeds the size limit.
     TooLong,
     /// The run does not fit into a link that could be opened.
     TooLargeToShare,
     /// Characters are missing or were changed.
     Damaged,
-    /// Its text is not that of a run.
+    /// The decoded text is not a valid run file.
     File(FileError),
 }
 
 impl LinkError {
-    /// What is wrong. What the grammar says of a line is in its own words.
+    /// The message for the user. A parse error has the same wording in both languages.
     pub fn text(&self) -> Text {
-        let (characters, mib) = (MAX_LINK_CHARS, MAX_LINK_TEXT_BYTES >> 20);
+        let characters = MAX_LINK_CHARS;
+        let mib = MAX_LINK_TEXT_BYTES >> 20;
         Text::of(|lang| match self {
             Self::NotALink => lang.text("link-not-a-link").to_owned(),
             Self::Newer(version) => text!(lang, "link-newer", version),
@@ -51,16 +52,17 @@ impl fmt::Display for LinkError {
 
 impl std::error::Error for LinkError {}
 
-/// How much of a wrong text an error repeats, in characters.
+/// How much of an invalid value an error message repeats.
 const QUOTED: usize = 60;
 
-/// A text in backquotes: shortened, and what has no shape by its number.
+/// Puts `text` in backquotes for an error message, shortened and with invisible characters escaped.
 pub(super) fn quoted(text: &str) -> String {
     let mut out = String::from("`");
     for c in text.chars().take(QUOTED) {
-        match is_invisible(c) {
-            true => out.push_str(&format!("\\u{{{:x}}}", u32::from(c))),
-            false => out.push(c),
+        if is_invisible(c) {
+            out.push_str(&format!("\\u{{{:x}}}", u32::from(c)));
+        } else {
+            out.push(c);
         }
     }
     if text.chars().nth(QUOTED).is_some() {

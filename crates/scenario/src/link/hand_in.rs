@@ -1,4 +1,5 @@
-//! An answer to an exercise: a run with lines that say who hands it in, and with which help.
+//! A *hand-in* is a learner's answer to an exercise: a run file with additional lines that give the
+//! learner's name and the help that was used.
 //!
 //! ```text
 //! run
@@ -15,20 +16,21 @@ use commands::words::is_invisible;
 use super::{LinkError, Opened, Saved, encode};
 use crate::{Scenario, revision};
 
-/// The longest name of a learner, in characters.
 const LONGEST_NAME: usize = 80;
 
-/// The learner's statement about a run. Anybody can edit it.
+/// The learner's own statement about a run. It is not verified, and anybody can edit it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct HandIn {
     /// The learner's name; may be empty.
     pub learner: String,
+    /// The number of hints that the learner asked for.
     pub hints: usize,
-    /// In a drill it marks each attempt after the first, which has shown what helps.
+    /// Whether the solution was shown. In a drill this holds for each attempt after the first,
+    /// because the first attempt reveals the cure.
     pub saw_solution: bool,
 }
 
-/// A learner's name as it is saved: one line of visible characters, with single spaces.
+/// Normalizes a typed name for saving: one line of visible characters, with single spaces.
 pub fn learner_name(typed: &str) -> String {
     let is_kept = |c: &char| c.is_whitespace() || !c.is_control() && !is_invisible(*c);
     let visible: String = typed.chars().filter(is_kept).collect();
@@ -36,7 +38,7 @@ pub fn learner_name(typed: &str) -> String {
     name.chars().take(LONGEST_NAME).collect::<String>().trim_end().to_owned()
 }
 
-/// The lines of the run file.
+/// Prints the lines that are appended to the run file.
 impl fmt::Display for HandIn {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let learner = learner_name(&self.learner);
@@ -46,7 +48,10 @@ impl fmt::Display for HandIn {
         if 0 < self.hints {
             writeln!(f, "    hints {}", self.hints)?;
         }
-        if self.saw_solution { writeln!(f, "    solution shown") } else { Ok(()) }
+        if self.saw_solution {
+            writeln!(f, "    solution shown")?;
+        }
+        Ok(())
     }
 }
 
@@ -56,15 +61,18 @@ impl HandIn {
         format!("{}{self}", saved.file())
     }
 
-    /// The answer as a link. Chats cut long links, so an author's scenario goes without its prose.
+    /// The answer as a link. Chat programs truncate long links, so the scenario is referenced in
+    /// the library if possible, and is otherwise stripped of its prose.
     ///
     /// # Errors
     /// If the link could not be opened again.
     pub fn link(&self, saved: &Saved) -> Result<String, LinkError> {
         let mut saved = saved.clone();
         if revision::of(&saved.scenario).is_none() {
-            // A stored run has the wording of the version that saved it.
-            let original = revision::original(&saved.scenario).filter(|it| saved.record.fits(it));
+            // A stored run has the wording of the version that saved it, so it may be a library
+            // scenario that only differs in its prose.
+            let original =
+                revision::original(&saved.scenario).filter(|original| saved.record.fits(original));
             let title = saved.scenario.title.clone();
             saved.scenario =
                 original.unwrap_or_else(|| Scenario { title, ..saved.scenario.without_prose() });

@@ -1,10 +1,13 @@
-//! A run as text: in a file, in a link, and as an address that people can read.
+//! Saves and opens a run as text, in three forms: a *run file* (`file`), a compressed *link* (this
+//! module), and a readable *short address* such as `?incident=tikv-18440&at=221500` (`query`).
+//! [`SavedRun`] is the run to write; [`OpenedRun`] is a run that was read, with notices for the
+//! user. Start reading at `file`.
 //!
-//! A link is `#v2.` and a text, compressed by zlib and written as base64url. The text is the run
-//! file, which names a library scenario by ID and revision, and then the outcome. It is read as
-//! strictly as a file: the first error is reported, and nothing is opened. Links of every earlier
-//! version open too: see `docs/compatibility.md`. A `#v3.` link holds the file of a course instead,
-//! and a `#v4.` link a run in which the learner has named a drill's cause.
+//! A link is `#v2.` followed by a text that is compressed with zlib and encoded as base64url. The
+//! text is the run file, which names a library scenario by ID and revision, followed by the run's
+//! outcome. It is parsed as strictly as a file: after an error, nothing is opened. Links of all
+//! earlier versions open too: see `docs/compatibility.md`. A `#v3.` link holds a course file
+//! instead, and a `#v4.` link a run in which the learner has named a drill's cause.
 
 mod address;
 mod error;
@@ -23,63 +26,69 @@ use sim::Millis;
 use crate::file::{Scenario, Text};
 use crate::migration;
 use crate::run::Run;
-use crate::run::record::Record;
+use crate::run::record::{ClusterConfig, Input, Record, RunInput};
 pub use error::LinkError;
 pub use file::moment;
 pub use hand_in::{HandIn, learner_name};
 pub use outcome::RecordedOutcome;
 pub use query::QueryError;
 
-/// The version of the links to runs that are written.
+/// The version of new links to runs.
 const VERSION: u64 = 2;
+/// The version of links to courses.
 const COURSE_VERSION: u64 = 3;
-/// The version of the links to runs that name a cause, so that a program which cannot read that
-/// input asks for a newer one. The next format of any kind is 5.
+/// The version of links to runs that name a cause, so that an older program, which cannot parse
+/// that input, asks for an update. The next format of any kind is 5.
 const CAUSE_VERSION: u64 = 4;
-/// The longest link that is read, in characters: browsers take more, but e-mail does not.
+/// The maximum length of a link. Browsers accept longer ones, but e-mail does not.
 pub const MAX_LINK_CHARS: usize = 131_072;
-/// The longest text that a link may hold, in bytes. Some kilobytes could stand for gigabytes.
+/// The maximum size of a link's decompressed text. A few kilobytes could expand to gigabytes.
 pub const MAX_LINK_TEXT_BYTES: usize = 1 << 20;
-/// The level of compression, of 10.
+/// On miniz's scale of 0 to 10.
 const LEVEL: u8 = 9;
+/// The maximum number of clusters that a run compares.
 pub const MOST_WORLDS: usize = 4;
 
-/// A run as it is kept and shared.
+/// A run in the form in which it is stored and shared.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Saved {
     pub scenario: Scenario,
     pub record: Record,
-    /// The moment that was looked at; `None` for the newest.
+    /// The moment that was on the screen; `None` for the end of the run.
     pub looked_at: Option<Millis>,
 }
 
 impl Saved {
-    /// A scenario at its beginning, under the releases that it contrasts.
+    /// A new run at the scenario's opening moment, with one cluster for each of its releases.
     pub fn opening(scenario: Scenario) -> Saved {
-        let warm_up = |_| crate::Input { at: Millis::ZERO, action: crate::RunInput::StartStep(0) };
+        let mut inputs = Vec::new();
+        if scenario.warm_up().is_some() {
+            // The warm-up is the first step, and plays without being asked for.
+            inputs.push(Input { at: Millis::ZERO, action: RunInput::StartStep(0) });
+        }
         let record = Record {
             scenario: scenario.id.clone(),
             seed: scenario.seed,
-            worlds: scenario.releases.iter().map(|one| (Some(*one), one.knobs())).collect(),
-            inputs: Vec::from_iter(scenario.warm_up().map(warm_up)),
+            worlds: scenario.releases.into_iter().map(ClusterConfig::from_release).collect(),
+            inputs,
             until: scenario.opens_at(),
         };
         Saved { scenario, record, looked_at: None }
     }
 
-    /// A scenario where its exercise begins, in the release of the exercise.
+    /// A run at the start of the scenario's exercise, in the exercise's release.
     pub fn task(scenario: Scenario) -> Saved {
         let run = Run::at_task(scenario.clone());
         Saved { scenario, record: run.record().clone(), looked_at: None }
     }
 
-    /// The link without an outcome, from `v2.` on: what follows the `#` of an address. It may be
-    /// too long to open; users get [`Saved::share_link`].
+    /// The link without an outcome, starting at `v2.`: the fragment of a URL. It may be too long
+    /// to open, so users get [`SavedRun::share_link`].
     pub fn link(&self) -> String {
         encode(&self.short_file())
     }
 
-    /// The link to hand out. It carries the outcome if `run` stands at the end of this record.
+    /// The link to hand out. It includes the outcome if `run` has reached the end of this record.
     ///
     /// # Errors
     /// If the link could not be opened again.
@@ -87,16 +96,16 @@ impl Saved {
         Opened::checked(encode(&(self.short_file() + &outcome::write(run, &self.record))))
     }
 
-    /// Whether a text is a link of some version, right or wrong: the fragment of an address can be
+    /// Whether `text` looks like a link of any version, valid or not. A URL's fragment can also be
     /// something else.
     pub fn is_link(text: &str) -> bool {
         address::link(text).is_some()
     }
 
-    /// The run of [`Opened::from_link`], without notices.
+    /// Like [`OpenedRun::from_link`], but returns only the run.
     ///
     /// # Errors
-    /// The first thing that is wrong. Nothing is opened then.
+    /// The first error in the link.
     pub fn from_link(text: &str) -> Result<Saved, LinkError> {
         Opened::from_link(text).map(|opened| opened.saved)
     }
@@ -121,6 +130,7 @@ impl From<Saved> for Opened {
 }
 
 impl Opened {
+    /// Returns a newly encoded link if it can be opened again.
     fn checked(link: String) -> Result<String, LinkError> {
         match Opened::from_link(&link) {
             Ok(_) => Ok(link),
@@ -129,29 +139,33 @@ impl Opened {
         }
     }
 
-    /// Reads a link, with or without the address before its `#`.
+    /// Parses a link, with or without the URL before its `#`.
     ///
     /// # Errors
-    /// The first thing that is wrong. Nothing is opened then.
+    /// The first error in the link.
     pub fn from_link(text: &str) -> Result<Opened, LinkError> {
         let text = decode(text)?;
-        let parts = text.rsplit_once(outcome::SEPARATOR);
-        let file = parts.map_or(text.as_str(), |(file, _)| file);
+        let (file, outcome) = match text.rsplit_once(outcome::SEPARATOR) {
+            Some((file, outcome)) => (file, Some(outcome)),
+            None => (text.as_str(), None),
+        };
         let mut opened = Opened::from_file("link", file).map_err(LinkError::File)?;
-        if let Some((_, outcome)) = parts {
+        if let Some(outcome) = outcome {
             let outcome = RecordedOutcome::read(outcome, &opened.saved.record);
             opened.outcome = Some(outcome.ok_or(LinkError::Damaged)?);
         }
         Ok(opened)
     }
 
-    /// Reads pasted text that is a link or a short address. `None` if it is neither.
+    /// Opens pasted text that is a link or a short address. `None` if it is neither; an error is
+    /// the message for the user.
     pub fn from_address(text: &str) -> Option<Result<Opened, Text>> {
-        // A scenario file may mention an address in a comment or a text.
+        // A scenario file is not an address, although it may mention one in a comment or a text.
         let mut lines = text.trim_start_matches('\u{feff}').lines();
         if lines.any(|line| line.split_whitespace().next() == Some("scenario")) {
             return None;
         }
+
         if Saved::is_link(text) {
             return Some(Opened::from_link(text).map_err(|error| error.text()));
         }
@@ -160,7 +174,7 @@ impl Opened {
     }
 }
 
-/// The link that holds a scenario file as it is written, with its `vary` lines.
+/// Encodes a scenario file as a link, verbatim, so that it keeps its `vary` lines.
 ///
 /// # Errors
 /// If the link could not be opened again.
@@ -176,28 +190,30 @@ pub fn file_in_link(link: &str) -> Result<String, LinkError> {
     decode(link)
 }
 
-/// The link that holds the file of a course; `None` if that is too large.
+/// Encodes a course file as a link; `None` if it is too large.
 pub fn link_of_course(text: &str) -> Option<String> {
     let link = pack(COURSE_VERSION, text);
     (link.len() <= MAX_LINK_CHARS && text.len() <= MAX_LINK_TEXT_BYTES).then_some(link)
 }
 
-/// The file in the link of a course, or why it is not whole. `None` for any other text.
+/// Decodes the course file in a link. `None` if `link` is not a link to a course.
 pub fn course_in_link(link: &str) -> Option<Result<String, LinkError>> {
     let (version, code) = address::link(link)?;
     (version == COURSE_VERSION).then(|| unpack(version, &code))
 }
 
+/// Encodes a run file as a link, with the oldest version that can hold it.
 fn encode(text: &str) -> String {
     pack(if file::names_cause(text) { CAUSE_VERSION } else { VERSION }, text)
 }
 
+/// Compresses and encodes `text`, and prefixes the version.
 fn pack(version: u64, text: &str) -> String {
     let packed = compress_to_vec_zlib(text.as_bytes(), LEVEL);
     format!("v{version}.{}", URL_SAFE_NO_PAD.encode(packed))
 }
 
-/// The text in the link of a run.
+/// Checks that the link's version is one of a run, and decodes its text.
 fn decode(link: &str) -> Result<String, LinkError> {
     let (version, code) = address::link(link).ok_or(LinkError::NotALink)?;
     match version {
@@ -208,15 +224,16 @@ fn decode(link: &str) -> Result<String, LinkError> {
     }
 }
 
+/// Decodes and decompresses `code`, the part of a link after its version, within the size limits.
 fn unpack(version: u64, code: &str) -> Result<String, LinkError> {
-    if MAX_LINK_CHARS < "v2.".len() + code.len() {
+    if "v2.".len() + code.len() > MAX_LINK_CHARS {
         return Err(LinkError::TooLong);
     }
     let packed = URL_SAFE_NO_PAD.decode(code).map_err(|_| LinkError::Damaged)?;
     match decompress_to_vec_zlib_with_limit(&packed, MAX_LINK_TEXT_BYTES) {
         Ok(text) => String::from_utf8(text).map_err(|_| LinkError::Damaged),
         Err(error) if error.status == TINFLStatus::HasMoreOutput => Err(LinkError::TooLong),
-        // Two formats say `v1.`. Each has a checksum, which tells them apart.
+        // Two formats use `v1.`, and the other one is not zlib. Their checksums tell them apart.
         Err(_) if version == 1 => migration::unpack(&packed).ok_or(LinkError::Damaged),
         Err(_) => Err(LinkError::Damaged),
     }

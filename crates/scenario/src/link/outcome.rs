@@ -7,10 +7,10 @@
 //! solved 1 recovered 0 leaderless 0 …
 //! ```
 //!
-//! It holds results that users see. Event fingerprints and running totals, such as failed writes,
-//! change with every correction of timing, and are left out. Only the measures that both versions
-//! know are compared, so one can be added without a new link version. Never redefine a name.
-//! The exception is [`TIMESTAMPS`].
+//! Each line has *measures*: named results that users see. Event fingerprints and running totals,
+//! such as failed writes, change with every correction of timing, and are left out. Only measures
+//! that both versions know are compared (except for [`TIMESTAMPS`]), so a measure can be added
+//! without a new link version. Never redefine a name.
 
 use sim::event::RecoveryStage;
 use sim::sorted::SortedMap;
@@ -24,47 +24,58 @@ use crate::run::{Outcome, Run};
 /// The line between the run file and the outcome.
 pub(super) const SEPARATOR: &str = "\noutcome\n";
 
-/// The measure of whether TiDB gets timestamps. A link without it was made when clients wrote
-/// without PD, so it counts as having said yes.
+/// The measure of whether TiDB gets timestamps. A link without it was made by a version in which
+/// clients wrote without PD, so it defaults to yes.
 const TIMESTAMPS: &str = "timestamps";
 
 /// How a run ended when its link was made.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RecordedOutcome {
     record: Record,
+    /// For each cluster, the value of each measure by name.
     clusters: Vec<SortedMap<String, u64>>,
 }
 
 impl RecordedOutcome {
-    /// Reads the lines after [`SEPARATOR`].
+    /// Parses the lines after [`SEPARATOR`]. `None` if they are malformed, or are not one for each
+    /// cluster of `record`.
     pub(super) fn read(text: &str, record: &Record) -> Option<RecordedOutcome> {
-        let cluster = |line: &str| -> Option<SortedMap<String, u64>> {
-            let words: Vec<&str> = line.split(' ').collect();
-            let measure = |pair: &[&str]| Some((pair[0].to_owned(), pair.get(1)?.parse().ok()?));
-            let mut measures: SortedMap<_, _> =
-                words.chunks(2).map(measure).collect::<Option<_>>()?;
+        let mut clusters = Vec::new();
+        for line in text.lines() {
+            let mut measures = SortedMap::new();
+            let mut words = line.split(' ');
+            while let Some(name) = words.next() {
+                measures.insert(name.to_owned(), words.next()?.parse().ok()?);
+            }
             measures.entry(TIMESTAMPS.to_owned()).or_insert(1);
-            Some(measures)
-        };
-        let clusters: Vec<_> = text.lines().map(cluster).collect::<Option<_>>()?;
+            clusters.push(measures);
+        }
         (clusters.len() == record.worlds.len())
             .then(|| RecordedOutcome { record: record.clone(), clusters })
     }
 
-    /// The notice that lists the differences of a finished replay. `None` if there are none, or if
-    /// `run` is not the link's run at its end.
+    /// A notice that lists the measures in which the replayed `run` differs from the link. `None`
+    /// if it does not differ, or is not the link's run at its end.
     pub fn notice(&self, run: &Run) -> Option<Text> {
         if !is_at_end(run, &self.record) {
             return None;
         }
+
         let mut changes = Vec::new();
-        for ((index, recorded), cluster) in self.clusters.iter().enumerate().zip('A'..) {
-            for measure in measures(run, index) {
-                let before = recorded.get(measure.name).filter(|before| **before != measure.value);
-                changes.extend(before.map(|before| (cluster.to_string(), measure, *before)));
+        for ((cluster_index, recorded), letter) in self.clusters.iter().enumerate().zip('A'..) {
+            for measure in measures(run, cluster_index) {
+                if let Some(&before) = recorded.get(measure.name)
+                    && before != measure.value
+                {
+                    changes.push((letter.to_string(), measure, before));
+                }
             }
         }
-        let sentences = |lang: Lang| {
+        if changes.is_empty() {
+            return None;
+        }
+
+        Some(Text::of(|lang| {
             let mut sentences = vec![lang.text("outcome-differs").to_owned()];
             for (cluster, measure, before) in &changes {
                 let what = lang.text(measure.label);
@@ -72,19 +83,22 @@ impl RecordedOutcome {
                 sentences.push(text!(lang, "outcome-change", cluster, what, before, now));
             }
             sentences.join(if lang == Lang::Zh { "" } else { " " })
-        };
-        (!changes.is_empty()).then(|| Text::of(sentences))
+        }))
     }
 }
 
-/// The text that follows the run file. Empty unless `run` stands at the end of `record`.
+/// Formats the outcome that follows the run file. Empty unless `run` is at the end of `record`.
 pub(super) fn write(run: &Run, record: &Record) -> String {
     if !is_at_end(run, record) {
         return String::new();
     }
-    let pair = |Measure { name, value, .. }| format!("{name} {value}");
-    let line = |index| measures(run, index).into_iter().map(pair).collect::<Vec<_>>().join(" ");
-    SEPARATOR.to_owned() + &(0..run.worlds().len()).map(line).collect::<Vec<_>>().join("\n")
+    let format_measure = |Measure { name, value, .. }| format!("{name} {value}");
+    let format_line = |cluster_index| {
+        let measures = measures(run, cluster_index).into_iter();
+        measures.map(format_measure).collect::<Vec<_>>().join(" ")
+    };
+    let lines: Vec<String> = (0..run.worlds().len()).map(format_line).collect();
+    SEPARATOR.to_owned() + &lines.join("\n")
 }
 
 fn is_at_end(run: &Run, record: &Record) -> bool {
@@ -95,7 +109,7 @@ fn is_at_end(run: &Run, record: &Record) -> bool {
 struct Measure {
     /// The name in links.
     name: &'static str,
-    /// The key of the name on the screen.
+    /// The text key of the name on the screen.
     label: &'static str,
     value: u64,
     is_flag: bool,
@@ -111,26 +125,44 @@ impl Measure {
     }
 }
 
-fn measures(run: &Run, index: usize) -> Vec<Measure> {
+/// The current value of every measure in one cluster of the run.
+fn measures(run: &Run, cluster_index: usize) -> Vec<Measure> {
     let flag = |name, label, on: bool| Measure { name, label, value: on.into(), is_flag: true };
     let count = |name, label, n: usize| Measure { name, label, value: n as u64, is_flag: false };
-    let cluster = &run.worlds()[index].cluster;
-    let (stage, stats) = (cluster.pd().recovery().stage(), cluster.client_stats());
+
+    let cluster = &run.worlds()[cluster_index].cluster;
+    let stage = cluster.pd().recovery().stage();
+    let stats = cluster.client_stats();
+    let is_solved = run.attempt(cluster_index).is_some_and(|attempt| attempt.is_met());
     let tables = || cluster.tidb().tables();
-    let stores = |state| cluster.pd().stores().values().filter(|s| s.state == state).count();
-    let answers = run.issued().iter().map(|issued| &issued.outcomes[index]);
+    let stores =
+        |state| cluster.pd().stores().values().filter(|store| store.state == state).count();
+    let answers = run.issued().iter().map(|issued| &issued.outcomes[cluster_index]);
     let refused = answers.filter(|answer| matches!(answer, Some(Outcome::Refused(_))));
+
     vec![
-        flag("solved", "outcome-solved", run.attempt(index).is_some_and(|a| a.is_met())),
+        flag("solved", "outcome-solved", is_solved),
         flag("recovered", "outcome-recovered", stage == RecoveryStage::Finished),
         flag("failed", "outcome-recovery-failed", stage == RecoveryStage::Failed),
         count("leaderless", "outcome-leaderless", cluster.leaderless().count()),
-        count("lost", "outcome-lost", tables().filter(|t| 0 < stats.lost_in(t.id)).count()),
-        count("empty", "outcome-empty", tables().map(|t| stats.created_empty_in(t.id)).sum()),
-        count("tiflash", "outcome-tiflash", tables().filter(|t| t.awaits_tiflash()).count()),
+        count("lost", "outcome-lost", tables().filter(|table| stats.lost_in(table.id) > 0).count()),
+        count(
+            "empty",
+            "outcome-empty",
+            tables().map(|table| stats.created_empty_in(table.id)).sum(),
+        ),
+        count(
+            "tiflash",
+            "outcome-tiflash",
+            tables().filter(|table| table.awaits_tiflash()).count(),
+        ),
         count("dead", "outcome-dead-peers", cluster.dead_peers().len()),
         count("loops", "outcome-loops", cluster.orphaned_resolve_loops().len()),
-        count("running", "outcome-running", cluster.stores().filter(|s| s.is_running()).count()),
+        count(
+            "running",
+            "outcome-running",
+            cluster.stores().filter(|store| store.is_running()).count(),
+        ),
         count("offline", "outcome-offline", stores(StoreState::Offline)),
         count("tombstone", "outcome-tombstone", stores(StoreState::Tombstone)),
         count("refused", "outcome-refused", refused.count()),

@@ -1,11 +1,15 @@
-//! The address that people can read and write:
+//! The *short address* of a run: a URL query that people can read and write, such as
 //! `?incident=tikv-18440&a=8.5.2&b=8.5.8&at=221500`.
 //!
-//! `a` to `d` are the worlds' releases, any patch release from 5.0 on, or the incident's own pair
-//! where none is given; `at` is a moment in milliseconds up to which every step that is not
-//! optional is played; `cure=1` begins the first optional step where the exercise begins; `seed` is
-//! another seed than the incident's; `rev` is the revision of the incident. Other parameters are
-//! ignored, since mail and chat programs add their own. A wrong value is an error.
+//! - `incident` is the ID of a library scenario, and `rev` its revision.
+//! - `a` to `d` are the clusters' releases: any patch release from 5.0 on. The default is the
+//!   incident's own pair.
+//! - `at` plays all non-optional steps, up to this moment in milliseconds.
+//! - `cure=1` plays the first optional step (a *cure*) at the point where the exercise begins.
+//! - `seed` replaces the incident's seed.
+//!
+//! Other parameters are ignored, since mail and chat programs add their own. An invalid value is
+//! an error.
 
 use std::fmt;
 
@@ -17,40 +21,41 @@ use super::error::quoted;
 use super::{MOST_WORLDS, Opened, Saved, address};
 use crate::file::{Scenario, Text};
 use crate::release_note::{release_named, release_note};
-use crate::run::record::{Input, RunInput};
+use crate::run::record::{ClusterConfig, Input, RunInput};
 use crate::{library, revision};
 
-/// The names of the worlds' releases.
+/// The parameters that give the clusters' releases.
 const WORLDS: [&str; MOST_WORLDS] = ["a", "b", "c", "d"];
 
-/// Why such an address cannot be opened.
+/// Why a short address cannot be opened.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum QueryError {
     /// This version does not have that revision of the incident.
     NoRevision(u64),
     Twice(String),
-    /// It does not say which incident.
+    /// The `incident` parameter is missing.
     NoneNamed,
     NoIncident(String),
     /// There is no such release.
     NoRelease {
-        /// Which world's.
+        /// The parameter, `a` to `d`.
         world: &'static str,
         found: String,
     },
-    /// A world is named, but not the one before it.
+    /// This cluster has a release, but the one before it has none.
     Gap(&'static str),
-    /// Something is no number, or too large.
+    /// A value is not a number, or is out of range.
     NoNumber {
-        /// What it is of.
+        /// The parameter.
         name: &'static str,
         found: String,
-        /// What there may be.
+        /// The largest valid value.
         most: u64,
     },
 }
 
 impl QueryError {
+    /// The message for the user.
     pub fn text(&self) -> Text {
         let incidents = || library::ids().collect::<Vec<_>>().join(", ");
         let releases = || Release::ALL.map(Release::name).join(", ");
@@ -82,90 +87,91 @@ impl fmt::Display for QueryError {
 impl std::error::Error for QueryError {}
 
 impl Opened {
-    /// Reads the part of an address from its `?` on; `None` if it has none of our parameters.
+    /// Parses the part of a URL from its `?` on; `None` if it has none of our parameters.
     ///
     /// # Errors
-    /// The first thing that is wrong. Nothing is opened then.
+    /// The first invalid parameter.
     pub fn from_query(query: &str) -> Result<Option<Opened>, QueryError> {
-        let parameters = address::parameters(query);
-        let given = Given::read(&parameters)?;
-        if given == Given::default() {
+        let all_parameters = address::parameters(query);
+        let parameters = Given::read(&all_parameters)?;
+        if parameters == Given::default() {
             return Ok(None);
         }
-        let id = given.incident.ok_or(QueryError::NoneNamed)?;
-        let revision = match given.revision {
+
+        let id = parameters.incident.ok_or(QueryError::NoneNamed)?;
+        let revision = match parameters.revision {
             Some(revision) => number("rev", revision, u64::MAX)?,
-            None => default_revision(id, given.at.or(given.cure).is_some()),
+            None => default_revision(id, parameters.at.is_some() || parameters.cure.is_some()),
         };
         let scenario = revision::load(id, revision).ok_or_else(|| match library::text(id) {
             Some(_) => QueryError::NoRevision(revision),
             None => QueryError::NoIncident(id.to_owned()),
         })?;
+
         let mut saved = Saved::opening(scenario);
-        let worlds = given.releases()?;
-        if !worlds.is_empty() {
-            saved.record.worlds =
-                worlds.into_iter().map(|release| (Some(release), release.knobs())).collect();
+        let releases = parameters.releases()?;
+        if !releases.is_empty() {
+            saved.record.worlds = releases.into_iter().map(ClusterConfig::from_release).collect();
         }
-        if let Some(seed) = given.seed {
+        if let Some(seed) = parameters.seed {
             saved.record.seed = number("seed", seed, u64::MAX)?;
         }
-        if let Some(at) = given.at {
+        if let Some(at) = parameters.at {
             saved.record.until = Millis(number("at", at, MAX_RUN_MS)?);
             saved.record.inputs = every_step(&saved.scenario);
         }
-        if let Some(cure) = given.cure {
-            let cures: Vec<usize> = cures(&saved.scenario).collect();
-            let most = cures.len() as u64;
-            let number = number("cure", cure, most)?;
-            let place = usize::try_from(number).ok().and_then(|number| number.checked_sub(1));
-            let none = || QueryError::NoNumber { name: "cure", found: cure.to_owned(), most };
-            let step = place.and_then(|place| cures.get(place)).ok_or_else(none)?;
-            saved.record.inputs = with_cure(&saved.scenario, *step);
+        if let Some(cure) = parameters.cure {
+            let step = parse_cure_step(&saved.scenario, cure)?;
+            saved.record.inputs = with_cure(&saved.scenario, step);
         }
-        let notices = given.worlds.into_iter().flatten().filter_map(release_note);
+
+        let notices = parameters.worlds.into_iter().flatten().filter_map(release_note);
         let notices = notices.chain(revision::notice(id, revision)).collect();
         Ok(Some(Opened { notices, ..saved.into() }))
     }
 }
 
 impl Saved {
-    /// The run of [`Opened::from_query`], without notices.
+    /// Like [`OpenedRun::from_query`], but returns only the run.
     ///
     /// # Errors
-    /// The first thing that is wrong. Nothing is opened then.
+    /// The first invalid parameter.
     pub fn from_query(query: &str) -> Result<Option<Saved>, QueryError> {
         Ok(Opened::from_query(query)?.map(|opened| opened.saved))
     }
 
-    /// Whether the last thing that is done is one of the cures.
+    /// Whether the last input starts a cure.
     pub fn has_cure(&self) -> bool {
         let last = self.record.inputs.last().map(|input| &input.action);
         matches!(last, Some(RunInput::StartStep(step)) if self.scenario.steps[*step].optional)
     }
 
-    /// The same run as an address that people can read, if it can be said so: an incident, releases
-    /// as they are, and either nothing done or every step from the start.
+    /// The run as a short address. `None` unless it is a library incident in unmodified releases,
+    /// which is either untouched or has played its story, or a cure, from the start.
     pub fn query(&self) -> Option<String> {
-        let Saved { scenario, record, looked_at } = self;
-        let mut cures = cures(scenario);
-        let cure = cures.position(|step| record.inputs == with_cure(scenario, step));
+        let Saved { scenario, record, looked_at: viewed_at } = self;
+        let cure = cures(scenario).position(|step| record.inputs == with_cure(scenario, step));
         let is_played = record.inputs == every_step(scenario) || cure.is_some();
         let is_untouched = record.inputs.is_empty() && record.until == Millis::ZERO;
-        let revision = revision::of(scenario).filter(|_| scenario.variant == 0)?;
-        if MOST_WORLDS < record.worlds.len() || !(is_played || is_untouched) {
+        let revision = revision::of(scenario)?;
+        if scenario.variant != 0
+            || record.worlds.len() > MOST_WORLDS
+            || !(is_played || is_untouched)
+        {
             return None;
         }
+
         let mut query = format!("?incident={}", scenario.id);
-        for (name, (release, knobs)) in WORLDS.iter().zip(&record.worlds) {
-            let release = release.filter(|release| release.knobs() == *knobs)?;
+        for (name, config) in WORLDS.iter().zip(&record.worlds) {
+            let release = config.release.filter(|release| release.knobs() == config.behaviors)?;
             query.push_str(&format!("&{name}={release}"));
         }
         if record.seed != scenario.seed {
             query.push_str(&format!("&seed={}", record.seed));
         }
         if is_played {
-            query.push_str(&format!("&at={}", looked_at.unwrap_or(record.until).0));
+            let Millis(at) = viewed_at.unwrap_or(record.until);
+            query.push_str(&format!("&at={at}"));
         }
         if let Some(cure) = cure {
             query.push_str(&format!("&cure={}", cure + 1));
@@ -183,27 +189,39 @@ fn default_revision(id: &str, is_played: bool) -> u64 {
     if is_played { revision::UNMARKED } else { revision::current(id) }
 }
 
-/// What is done where `at` is given: every step, each when the one before it is done.
+/// The inputs for `at`: all non-optional steps are queued at time zero, and play one after another.
 fn every_step(scenario: &Scenario) -> Vec<Input> {
     let steps = scenario.steps.iter().enumerate().filter(|(_, step)| !step.optional);
-    steps.map(|(at, _)| Input { at: Millis::ZERO, action: RunInput::StartStep(at) }).collect()
+    let start = |(index, _)| Input { at: Millis::ZERO, action: RunInput::StartStep(index) };
+    steps.map(start).collect()
 }
 
-/// The steps that are offered as cures.
+/// The indices of the steps that are offered as cures.
 fn cures(scenario: &Scenario) -> impl Iterator<Item = usize> {
     (0..scenario.steps.len()).filter(|step| scenario.steps[*step].optional)
 }
 
-/// What is done for a cure: every step before the exercise, then that.
+/// Parses the value of `cure`, which counts the cures from 1, into the index of that cure's step.
+fn parse_cure_step(scenario: &Scenario, value: &str) -> Result<usize, QueryError> {
+    let steps: Vec<usize> = cures(scenario).collect();
+    let max = steps.len() as u64;
+    match number("cure", value, max)? {
+        0 => Err(QueryError::NoNumber { name: "cure", found: value.to_owned(), most: max }),
+        cure_number => Ok(steps[cure_number as usize - 1]),
+    }
+}
+
+/// The inputs for `cure`: the story up to the exercise, then the step with the index `cure`.
 fn with_cure(scenario: &Scenario, cure: usize) -> Vec<Input> {
-    let before = scenario.exercise_step();
+    let exercise_step = scenario.exercise_step();
     let mut inputs = every_step(scenario);
-    inputs.retain(|input| matches!(input.action, RunInput::StartStep(step) if step < before));
+    inputs
+        .retain(|input| matches!(input.action, RunInput::StartStep(step) if step < exercise_step));
     inputs.push(Input { at: Millis::ZERO, action: RunInput::StartStep(cure) });
     inputs
 }
 
-/// What an address says, as it stands there.
+/// The unparsed values of our parameters in an address.
 #[derive(Default, PartialEq)]
 struct Given<'a> {
     incident: Option<&'a str>,
@@ -215,45 +233,50 @@ struct Given<'a> {
 }
 
 impl<'a> Given<'a> {
-    fn read(parameters: &'a [(String, String)]) -> Result<Given<'a>, QueryError> {
-        let mut given = Given::default();
-        for (name, value) in parameters {
-            let name = name.as_str();
-            let world = WORLDS.iter().position(|world| *world == name);
-            let place = match (name, world) {
-                (_, Some(world)) => &mut given.worlds[world],
-                ("incident", None) => &mut given.incident,
-                ("at", None) => &mut given.at,
-                ("cure", None) => &mut given.cure,
-                ("seed", None) => &mut given.seed,
-                ("rev", None) => &mut given.revision,
-                (_, None) => continue,
+    /// Picks our parameters from all pairs of name and value, and rejects repeated ones.
+    fn read(pairs: &'a [(String, String)]) -> Result<Given<'a>, QueryError> {
+        let mut parameters = Given::default();
+        for (name, value) in pairs {
+            let slot = match name.as_str() {
+                "incident" => &mut parameters.incident,
+                "at" => &mut parameters.at,
+                "cure" => &mut parameters.cure,
+                "seed" => &mut parameters.seed,
+                "rev" => &mut parameters.revision,
+                other => match WORLDS.iter().position(|letter| *letter == other) {
+                    Some(cluster_index) => &mut parameters.worlds[cluster_index],
+                    None => continue,
+                },
             };
-            if place.replace(value).is_some() {
-                return Err(QueryError::Twice(name.to_owned()));
+            if slot.replace(value).is_some() {
+                return Err(QueryError::Twice(name.clone()));
             }
         }
-        Ok(given)
+        Ok(parameters)
     }
 
+    /// Parses the releases in `a` to `d`, which must be given without a gap.
     fn releases(&self) -> Result<Vec<Release>, QueryError> {
         let mut releases = Vec::new();
-        for (place, (world, found)) in WORLDS.iter().zip(self.worlds).enumerate() {
-            let Some(found) = found else { continue };
-            if releases.len() < place {
-                return Err(QueryError::Gap(world));
+        for (index, (parameter, name)) in WORLDS.iter().zip(self.worlds).enumerate() {
+            let Some(name) = name else { continue };
+            if index > releases.len() {
+                return Err(QueryError::Gap(parameter));
             }
-            let none = || QueryError::NoRelease { world, found: found.to_owned() };
-            releases.push(release_named(found).ok_or_else(none)?);
+            let unknown = || QueryError::NoRelease { world: parameter, found: name.to_owned() };
+            releases.push(release_named(name).ok_or_else(unknown)?);
         }
         Ok(releases)
     }
 }
 
-fn number(name: &'static str, found: &str, most: u64) -> Result<u64, QueryError> {
-    let is_number = !found.is_empty() && found.bytes().all(|byte| byte.is_ascii_digit());
-    let number = found.parse().ok().filter(|number| is_number && *number <= most);
-    number.ok_or_else(|| QueryError::NoNumber { name, found: found.to_owned(), most })
+/// Parses the `value` of the parameter `name` as a number of digits only, up to `max`.
+fn number(name: &'static str, value: &str, max: u64) -> Result<u64, QueryError> {
+    let is_digits = value.bytes().all(|byte| byte.is_ascii_digit());
+    match value.parse() {
+        Ok(number) if is_digits && number <= max => Ok(number),
+        Ok(_) | Err(_) => Err(QueryError::NoNumber { name, found: value.to_owned(), most: max }),
+    }
 }
 
 #[cfg(test)]
@@ -266,7 +289,7 @@ mod tests {
         let saved = Saved::from_query(query).expect("it is right").expect("it says something");
         assert_eq!(saved.scenario.id, "tikv-18440");
         assert_eq!(saved.record.until, Millis(221_500));
-        assert_eq!(saved.record.worlds[1].0, Some(Release::V8_5_8));
+        assert_eq!(saved.record.worlds[1].release, Some(Release::V8_5_8));
         assert_eq!(saved.query().as_deref(), Some(query));
         let steps = saved.scenario.steps.iter().filter(|step| !step.optional).count();
         assert_eq!(saved.record.inputs.len(), steps);
@@ -276,7 +299,7 @@ mod tests {
     fn any_patch_release_may_be_named() {
         let query = "?incident=tikv-18440&a=8.5.3&b=8.5.8";
         let saved = Saved::from_query(query).expect("it is right").expect("it says something");
-        assert_eq!(saved.record.worlds[0].0, Some(Release::V8_5_2));
+        assert_eq!(saved.record.worlds[0].release, Some(Release::V8_5_2));
         let notes = Opened::from_query(query).ok().flatten().expect("it opens").notices;
         assert_eq!(notes.len(), 1);
         assert_eq!(notes[0].en, "8.5.3 behaves like 8.5.2.");

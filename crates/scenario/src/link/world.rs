@@ -1,36 +1,41 @@
-//! A world in a saved run: its release, and the knobs in which it differs.
+//! How a run file describes a cluster: as a base release, and the behaviors that differ from it.
 
+use sim::Release;
 use sim::release::Knob;
-use sim::{Knobs, Release};
 
-/// The release that a world is told by, and how it differs from it.
+use crate::run::record::ClusterConfig;
+
+/// A cluster's behaviors, relative to a base release.
 pub(super) struct Difference {
-    /// Whether the world is of this release, knobs and all, or a mixture that is closest to it.
+    /// Whether the cluster runs the base release, and not a mixture that is merely closest to it.
     pub(super) is_release: bool,
     pub(super) of: Release,
-    /// The knobs, each with its value counted from the oldest.
+    /// The behaviors that differ from the base, each with the index of its value, oldest first.
     pub(super) knobs: Vec<(Knob, usize)>,
 }
 
-/// How a world is told.
-pub(super) fn difference((release, knobs): &(Option<Release>, Knobs)) -> Difference {
-    let differing = |of: Release| -> Vec<(Knob, usize)> {
-        let is_other = |knob: &&Knob| knob.get(knobs) != knob.get(&of.knobs());
-        Knob::ALL.iter().filter(is_other).map(|knob| (*knob, knob.get(knobs))).collect()
+/// Describes a cluster relative to its release or, for a mixture, to the release from which the
+/// fewest behaviors differ.
+pub(super) fn difference(config: &ClusterConfig) -> Difference {
+    let overrides = |base: Release| -> Vec<(Knob, usize)> {
+        let values = Knob::ALL.iter().map(|behavior| (*behavior, behavior.get(&config.behaviors)));
+        values.filter(|(behavior, value)| *value != behavior.get(&base.knobs())).collect()
     };
-    let closest = || Release::ALL.into_iter().min_by_key(|of| differing(*of).len());
-    let of = release.or_else(closest).unwrap_or(Release::V8_5_2);
-    Difference { is_release: release.is_some(), of, knobs: differing(of) }
+    let closest = || Release::ALL.into_iter().min_by_key(|release| overrides(*release).len());
+    let base = config.release.or_else(closest).unwrap_or(Release::V8_5_2);
+    Difference { is_release: config.release.is_some(), of: base, knobs: overrides(base) }
 }
 
-/// The world that is told so.
-pub(super) fn world(difference: &Difference) -> (Option<Release>, Knobs) {
-    let Difference { is_release, of, knobs } = difference;
-    let knobs = knobs.iter().fold(of.knobs(), |all, (knob, value)| knob.set(all, *value));
-    (is_release.then_some(*of), knobs)
+/// Applies the overrides to the base release's behaviors. The inverse of [`describe_cluster`].
+pub(super) fn world(spec: &Difference) -> ClusterConfig {
+    let mut behaviors = spec.of.knobs();
+    for (behavior, value) in &spec.knobs {
+        behaviors = behavior.set(behaviors, *value);
+    }
+    ClusterConfig { release: spec.is_release.then_some(spec.of), behaviors }
 }
 
-/// The knob whose field has this name.
+/// The behavior that files call `name`, which is the name of its field.
 pub(super) fn knob_named(name: &str) -> Option<Knob> {
-    Knob::ALL.iter().copied().find(|knob| knob.field() == name)
+    Knob::ALL.iter().copied().find(|behavior| behavior.field() == name)
 }

@@ -1,4 +1,5 @@
-//! Old words of scenario files and run files.
+//! Updates the old keywords, releases and behavior values in scenario files and run files. Files
+//! call a release behavior a "knob", and old run files called a cluster a "world".
 //!
 //! A word is replaced only where the grammar has a keyword, so titles, labels and names stay as
 //! they are. Lines keep their numbers, for error messages.
@@ -9,42 +10,48 @@ use text::text;
 use super::{knobs, retired_release};
 use crate::file::{MAX_FILE_BYTES, Text};
 
-/// The file in today's words, with the notices to show. `None` if it has no old word.
+/// Converts a file to the current format, and returns it with the notices to show. `None` if it has
+/// no old word to replace.
 pub(super) fn update(text: &str) -> Option<(String, Vec<Text>)> {
     if MAX_FILE_BYTES < text.len() {
         return None;
     }
-    // Knob values look the same in both formats; only `world` tells that they are the old ones.
-    let mut run = text.lines().skip_while(|line| line.trim_end() != "run");
-    let is_old_run = run.any(|line| line.split_whitespace().next() == Some("world"));
+
+    // Behavior values look the same in both formats; only a `world` line marks them as old.
+    let mut run_section = text.lines().skip_while(|line| line.trim_end() != "run");
+    let is_old_run = run_section.any(|line| line.split_whitespace().next() == Some("world"));
+
     let mut updater = Updater { is_old_run, release_notice: None };
-    let (mut updated, mut is_changed) = (String::new(), false);
-    let mut left_out = Vec::new();
+    let mut updated = String::new();
+    let mut is_changed = false;
+    let mut dropped_commands = Vec::new();
     for line in text.lines() {
         let mut words: Vec<&str> = line.split_whitespace().collect();
         updater.line(&mut words);
         if is_old_run && let Some(command) = command_with_id_zero(&words) {
-            left_out.push(command);
+            dropped_commands.push(command);
         } else if words.iter().copied().eq(line.split_whitespace()) {
             updated.push_str(line);
         } else {
             is_changed = true;
-            updated.push_str(&line[..line.len() - line.trim_start().len()]);
+            let indent = &line[..line.len() - line.trim_start().len()];
+            updated.push_str(indent);
             updated.push_str(&words.join(" "));
         }
         updated.push('\n');
     }
+
     let mut notices = vec![Text::of(|lang| lang.text("migration-format").to_owned())];
     notices.extend(updater.release_notice);
-    if !left_out.is_empty() {
-        let commands = left_out.join("; ");
+    if !dropped_commands.is_empty() {
+        let commands = dropped_commands.join("; ");
         notices.push(Text::of(|lang| text!(lang, "migration-id-zero", commands)));
     }
     is_changed.then_some((updated, notices))
 }
 
-/// The command of an input such as `stop store 0`. The old parser took any number as an ID, so a
-/// run recorded that mistake; today's parser would refuse the whole run for it.
+/// The command on an input line, if it fails to parse because of the ID 0, as in `stop store 0`.
+/// The old parser accepted and recorded any number; the current one would reject the whole run.
 fn command_with_id_zero(words: &[&str]) -> Option<String> {
     let (["at", _, "in", _, command @ ..] | ["at", _, command @ ..]) = words else { return None };
     let command = command.join(" ");
@@ -52,33 +59,42 @@ fn command_with_id_zero(words: &[&str]) -> Option<String> {
     found?.split([',', '@']).any(|id| id == "0").then_some(command)
 }
 
+/// Replaces old words, line by line.
 struct Updater {
+    /// Whether the file has a run section in the old format.
     is_old_run: bool,
+    /// Set once a retired release has been replaced.
     release_notice: Option<Text>,
 }
 
 impl Updater {
+    /// Replaces the old words of one line in place.
     fn line(&mut self, words: &mut [&str]) {
         match words {
-            ["releases" | "expect", names @ ..] => names.iter_mut().for_each(|n| self.release(n)),
+            ["releases" | "expect", names @ ..] => {
+                names.iter_mut().for_each(|name| self.release(name))
+            }
             [keyword @ "world", cluster @ ..] if self.is_old_run => {
                 *keyword = "cluster";
                 self.cluster(cluster);
             }
             ["at", _, "knobs", "of", _, cluster @ ..] if self.is_old_run => self.cluster(cluster),
+            // Anything else may be a command or a condition, possibly after `at TIME [in CLUSTER]`.
             ["at", _, "in", _, rest @ ..] | ["at", _, rest @ ..] | rest => command(rest),
         }
     }
 
-    /// `[like] RELEASE [KNOB VALUE]…`
+    /// Updates the words `[like] RELEASE [BEHAVIOR VALUE]…`.
     fn cluster(&mut self, words: &mut [&str]) {
         let (["like", release, settings @ ..] | [release, settings @ ..]) = words else { return };
         self.release(release);
-        for [knob, value] in settings.as_chunks_mut().0 {
-            *value = knobs::current_value(knob, value);
+        let (pairs, _) = settings.as_chunks_mut();
+        for [behavior, value] in pairs {
+            *value = knobs::current_value(behavior, value);
         }
     }
 
+    /// Replaces the name of a retired release.
     fn release(&mut self, name: &mut &str) {
         if let Some((release, notice)) = retired_release(name) {
             *name = release.name();
@@ -87,7 +103,7 @@ impl Updater {
     }
 }
 
-/// A command, or a condition of an expectation.
+/// Replaces the old name of a condition, which stands alone or follows `wait until` or `not`.
 fn command(words: &mut [&str]) {
     let (["wait", "until", condition @ ..] | ["not", condition @ ..] | condition) = words;
     match condition {

@@ -1,6 +1,6 @@
-//! Releases and knobs as the old formats numbered them.
+//! Releases and release behaviors as the old formats numbered them.
 
-/// The knobs, by number.
+/// The behaviors, by number.
 pub(super) const NAMES: [&str; 24] = [
     "learners_on_demotion",
     "orphaned_peers",
@@ -50,9 +50,10 @@ pub(super) const RELEASES: [(&str, &str); 18] = [
     ("proposed", "003112102011111210021011"),
 ];
 
-/// Today's number of a knob's value. Three knobs have gained a value in front of an old one.
-pub(super) fn current_value<'a>(knob: &str, value: &'a str) -> &'a str {
-    match (knob, value) {
+/// Converts the old number of a behavior's value to the current one. Three behaviors have gained a
+/// value in front of an old one.
+pub(super) fn current_value<'a>(behavior: &str, value: &'a str) -> &'a str {
+    match (behavior, value) {
         ("online_recovery" | "orphan_rules" | "store_delete_check", "1") => "2",
         ("store_delete_check", "0") => "1",
         _ => value,

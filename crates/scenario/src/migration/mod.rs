@@ -1,9 +1,10 @@
-//! Readers for the formats of commit 55eb78a, and for releases that were simulated as others.
-//! Nothing writes these formats.
+//! Opens data in old formats: those of commit 55eb78a, and releases that used to be simulated as
+//! others. Nothing writes these formats.
 //!
-//! Each reader converts text to text, so the current parser does all validation: `packed_link` and
-//! `storage` produce run files of that commit, and `file` updates the words of such a file. The
-//! tables in these modules describe data that users hold, and must never change.
+//! Each converter produces text, so the current parser does all validation: `packed_link` and
+//! `storage` produce run files of that commit, and `file` updates the keywords of such a file.
+//! Start reading at [`parse_with_migration`]. The tables in these modules describe data that users
+//! still hold, and must never change.
 
 mod file;
 mod knobs;
@@ -27,11 +28,15 @@ const RETIRED_RELEASE: (&str, Release) = ("4.0.16", Release::V5_0_0Rc);
 /// The replacement for a release that is no longer simulated, with the notice to show.
 pub(crate) fn retired_release(name: &str) -> Option<(Release, Text)> {
     let (given, release) = RETIRED_RELEASE;
+    if name.strip_prefix('v').unwrap_or(name) != given {
+        return None;
+    }
     let notice = |lang: Lang| text!(lang, "migration-release", given, known = release.name());
-    (name.strip_prefix('v').unwrap_or(name) == given).then(|| (release, Text::of(notice)))
+    Some((release, Text::of(notice)))
 }
 
-/// Parses a file as it is and, if that fails, in updated words. Also returns the notices to show.
+/// Parses the file `name` with `parse`. If that fails, tries again after converting the text from
+/// the old format. Also returns the notices to show, which are empty without a conversion.
 pub(crate) fn read<T>(
     name: &str,
     text: &str,
@@ -43,11 +48,13 @@ pub(crate) fn read<T>(
         Ok(parsed) => return Ok((parsed, Vec::new())),
         Err(error) => error,
     };
+    // If there is nothing to convert, the first error stands.
     let (updated, notices) = file::update(text).ok_or(error)?;
     Ok((parse(&updated)?, notices))
 }
 
-/// The head of a run file for a library scenario, which that commit named by its ID alone.
+/// The first line of a run file for a library scenario. The old formats had no revisions, so they
+/// always mean the first.
 fn library_scenario(id: &str) -> String {
     format!("scenario {id} revision 1\n")
 }

@@ -1,10 +1,12 @@
-//! The binary link format, which shares the mark `v1.` with the first zlib format.
+//! Decodes the old binary link format into a run file. It shares the prefix `v1.` with the first
+//! zlib format. Text is stored as *pieces*: numbers, literal words, references to recent words, and
+//! phrases from a dictionary. Files call a release behavior a "knob", and a cluster was a "world".
 //!
 //! ```text
 //! length of the rest
 //! the ID of a library scenario, or the text of a scenario
 //! the seed, if it is not the scenario's
-//! each cluster: its release, and the knobs that differ from it
+//! each cluster: its release, and the behaviors that differ from it
 //! each input: milliseconds since the previous one, then the input
 //! the end of the run, and the moment on the screen
 //! checksum
@@ -15,80 +17,109 @@ use super::{cluster_letter, knobs, library_scenario};
 
 /// The number of recent words that a text can refer back to.
 const RECENT_WORDS: usize = 64;
-/// Longer words were not remembered.
+/// Longer words are not added to the recent words.
 const MAX_RECENT_WORD_BYTES: usize = 40;
+/// The number of phrases whose index fits into the tag byte.
+const SHORT_PHRASES: usize = 157;
 
 /// The run file in a link's bytes. `None` if they are damaged or of another format.
 pub(crate) fn unpack(bytes: &[u8]) -> Option<String> {
     let mut reader = Reader { bytes, recent: Vec::new(), remembered: 0 };
     let length = reader.index()?;
-    let (body, sum) = reader.bytes.split_last_chunk()?;
-    if length != reader.bytes.len() || *sum != checksum(body) {
+    let (body, stored_checksum) = reader.bytes.split_last_chunk()?;
+    if length != reader.bytes.len() || *stored_checksum != checksum(body) {
         return None;
     }
+
     reader.bytes = body;
-    reader.run_file().filter(|_| reader.bytes.is_empty())
+    let run_file = reader.run_file()?;
+    // Left-over bytes mean that the link is damaged.
+    reader.bytes.is_empty().then_some(run_file)
 }
 
 /// 32-bit FNV-1a, folded to three bytes.
 fn checksum(body: &[u8]) -> [u8; 3] {
-    let step = |hash: u32, byte: &u8| (hash ^ u32::from(*byte)).wrapping_mul(0x0100_0193);
-    let [top, a, b, c] = body.iter().fold(0x811c_9dc5, step).to_be_bytes();
+    const OFFSET_BASIS: u32 = 0x811c_9dc5;
+    const PRIME: u32 = 0x0100_0193;
+    let step = |hash: u32, byte: &u8| (hash ^ u32::from(*byte)).wrapping_mul(PRIME);
+    let [top, a, b, c] = body.iter().fold(OFFSET_BASIS, step).to_be_bytes();
     [a, b, c ^ top]
 }
 
+/// A cursor over a link's bytes. Its methods return `None` if the data is truncated or invalid.
 /// Every item takes at least one byte, so the link's length bounds each loop.
 struct Reader<'a> {
     bytes: &'a [u8],
-    /// A ring of the words that were spelled out last.
+    /// A ring buffer of the latest literal words and large numbers.
     recent: Vec<String>,
+    /// The number of words that have ever been added to `recent_words`.
     remembered: usize,
 }
 
 impl Reader<'_> {
+    /// Decodes the whole body into the text of an old run file.
     fn run_file(&mut self) -> Option<String> {
-        let head = self.varint()?;
-        let text = self.text(head >> 1)?;
-        let mut file = if head & 1 == 0 { library_scenario(&text) } else { text };
+        // The lowest bit tells an ID from a scenario's text; the other bits count its pieces.
+        let header = self.varint()?;
+        let is_library_id = header & 1 == 0;
+        let text = self.text(header >> 1)?;
+        let mut file = if is_library_id { library_scenario(&text) } else { text };
+
         file += "\nrun\n";
-        if self.varint()? != 0 {
+        let has_seed = self.varint()? != 0;
+        if has_seed {
             file += &format!("seed {}\n", self.varint()?);
         }
-        for _ in 0..self.varint()? {
+        let cluster_count = self.varint()?;
+        for _ in 0..cluster_count {
             file += &format!("world {}\n", self.cluster()?);
         }
+
+        // Each time is stored as the distance from the previous input.
         let mut at = 0_u64;
-        for _ in 0..self.varint()? {
+        let input_count = self.varint()?;
+        for _ in 0..input_count {
             at = at.checked_add(self.wide_number()?)?;
             file += &format!("at {at}ms {}\n", self.input()?);
         }
         file += &format!("until {}ms\n", at.checked_add(self.wide_number()?)?);
-        if let Some(looked_at) = self.varint()?.checked_sub(1) {
-            file += &format!("look at {looked_at}ms\n");
+
+        // The viewed moment is stored plus one, so that zero means none.
+        if let Some(viewed_at) = self.varint()?.checked_sub(1) {
+            file += &format!("look at {viewed_at}ms\n");
         }
         Some(file)
     }
 
+    /// Decodes a cluster into `[like] RELEASE [BEHAVIOR VALUE]…`.
     fn cluster(&mut self) -> Option<String> {
-        let head = self.index()?;
-        let (is_mixture, has_knobs) = (head & 1 != 0, head & 2 != 0);
-        let (release, _) = knobs::RELEASES.get(head >> 2)?;
+        // Two flag bits, and the release's number above them.
+        let header = self.index()?;
+        let is_mixture = header & 1 != 0;
+        let has_overrides = header & 2 != 0;
+        let (release, _) = knobs::RELEASES.get(header >> 2)?;
+
         let mut words = format!("{}{release}", if is_mixture { "like " } else { "" });
-        if has_knobs {
-            for _ in 0..self.varint()? {
-                words += &format!(" {} {}", knobs::NAMES.get(self.index()?)?, self.varint()?);
+        if has_overrides {
+            let override_count = self.varint()?;
+            for _ in 0..override_count {
+                let behavior = knobs::NAMES.get(self.index()?)?;
+                let value = self.varint()?;
+                words += &format!(" {behavior} {value}");
             }
         }
         Some(words)
     }
 
+    /// Decodes a user input into the words after `at TIME`. A tag byte gives its kind.
     fn input(&mut self) -> Option<String> {
         Some(match usize::from(self.byte()?) {
             0 => format!("step {}", self.varint()?.checked_add(1)?),
             1 => format!("knobs of {} {}", cluster_letter(self.index()?)?, self.cluster()?),
+            // A command for all clusters, or for one.
             2 => self.counted_text()?,
             tag @ 3..128 => format!("in {} {}", cluster_letter(tag - 3)?, self.counted_text()?),
-            // A command for all clusters, with its usual number of arguments.
+            // The short form of a command for all clusters: a verb with its usual arguments.
             tag => {
                 let verb = PHRASES.get(tag - 128)?;
                 format!("{verb}{}", self.text(arity(verb))?)
@@ -96,14 +127,17 @@ impl Reader<'_> {
         })
     }
 
+    /// Decodes a number of pieces, and then a text of that many.
     fn counted_text(&mut self) -> Option<String> {
         let pieces = self.varint()?;
         self.text(pieces)
     }
 
-    fn text(&mut self, pieces: u64) -> Option<String> {
-        let (mut text, mut follows_number) = (String::new(), false);
-        for _ in 0..pieces {
+    /// Decodes `piece_count` pieces and joins them. Only adjacent numbers get a space between them.
+    fn text(&mut self, piece_count: u64) -> Option<String> {
+        let mut text = String::new();
+        let mut follows_number = false;
+        for _ in 0..piece_count {
             let (piece, is_number) = self.piece()?;
             if follows_number && is_number {
                 text.push(' ');
@@ -114,30 +148,32 @@ impl Reader<'_> {
         Some(text)
     }
 
-    /// A piece of text, and whether it is a number.
+    /// Decodes one piece by its tag byte. Returns its text, and whether it is a number.
     fn piece(&mut self) -> Option<(String, bool)> {
         let phrase = |index: usize| Some(((*PHRASES.get(index)?).to_owned(), false));
         match usize::from(self.byte()?) {
-            // A word that is spelled out.
+            // A literal word, after its length.
             0 => {
                 let length = self.index()?;
                 let word = str::from_utf8(self.bytes.split_off(..length)?).ok()?;
                 Some((self.remember(word.to_owned()), false))
             }
-            // Any number, and the numbers 0 to 31.
+            // Any number.
             1 => self.wide_number().map(|number| (self.remember(number.to_string()), true)),
+            // The numbers 0 to 31.
             tag @ 2..34 => Some(((tag - 2).to_string(), true)),
             // A recent word.
             tag @ 34..98 => {
                 let word = self.recent.get(tag - 34)?;
                 Some((word.clone(), word.bytes().all(|byte| byte.is_ascii_digit())))
             }
-            // The first 157 phrases, and the others.
+            // A phrase with its index in the tag, or in the bytes that follow.
             tag @ 98..255 => phrase(tag - 98),
-            _ => phrase(self.index()?.checked_add(157)?),
+            _ => phrase(self.index()?.checked_add(SHORT_PHRASES)?),
         }
     }
 
+    /// Adds `word` to the recent words unless it is too long, as the encoder did, and returns it.
     fn remember(&mut self, word: String) -> String {
         if word.len() <= MAX_RECENT_WORD_BYTES {
             match self.recent.get_mut(self.remembered % RECENT_WORDS) {
@@ -149,7 +185,8 @@ impl Reader<'_> {
         word
     }
 
-    /// One byte below 16, two bytes below 57,360, or else a mark and a varint.
+    /// Decodes a number that takes one byte below 16, two bytes below 57,360, and otherwise the
+    /// byte 240 and a varint.
     fn wide_number(&mut self) -> Option<u64> {
         match u64::from(self.byte()?) {
             small @ 0..16 => Some(small),
@@ -159,13 +196,14 @@ impl Reader<'_> {
         }
     }
 
-    /// Unsigned LEB128.
+    /// Decodes an unsigned LEB128 number: seven bits per byte, lowest first, with the top bit set
+    /// in all bytes but the last.
     fn varint(&mut self) -> Option<u64> {
         let mut number = 0;
         for shift in (0..64).step_by(7) {
             let byte = self.byte()?;
-            number |= u64::from(byte & 127).checked_mul(1 << shift)?;
-            if byte < 128 {
+            number |= u64::from(byte & 0x7f).checked_mul(1 << shift)?;
+            if byte & 0x80 == 0 {
                 return Some(number);
             }
         }

@@ -62,7 +62,7 @@ pub(super) const PHRASES: &[&str] = &[
     "SELECT COUNT(*) FROM ", "SELECT /*+ READ_FROM_STORAGE(TIFLASH[", "]) */ COUNT(*) FROM ",
 ];
 
-/// The number of pieces that follow a verb in the short form of a command.
+/// The number of text pieces that follow `phrase` when it is the verb of a command's short form.
 pub(super) fn arity(phrase: &str) -> u64 {
     match phrase {
         "ALTER TABLE " => 4,

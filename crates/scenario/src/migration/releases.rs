@@ -1,11 +1,11 @@
-//! Releases that version 0.1.0 simulated as another.
+//! Releases that version 0.1.0 simulated as another release.
 //!
-//! A saved run names the release that was simulated, and an own lesson the one that its author
-//! wrote. So an answer to a lesson for 6.4.0 says 6.5.0 if that version saved it.
+//! A saved run names the release that was simulated, while a user's own lesson names the release
+//! that its author wrote. So an answer to a lesson for 6.4.0 says 6.5.0 if that version saved it.
 
 use sim::Release;
 
-/// Each release that has an entry of its own now, and the release that stood for it.
+/// Each release that is simulated in its own right now, with its stand-in in version 0.1.0.
 const FORMER: [(Release, Release); 16] = [
     (Release::V5_2_4, Release::V5_4_3),
     (Release::V6_0_0, Release::V5_4_3),
@@ -25,18 +25,18 @@ const FORMER: [(Release, Release); 16] = [
     (Release::V8_3_0, Release::V8_1_1),
 ];
 
-/// The text of a scenario file with the releases that version 0.1.0 read in it. `None` if they are
-/// the same.
+/// Replaces each release in a scenario file by its stand-in in version 0.1.0. `None` if that
+/// changes nothing.
 pub fn with_former_releases(file: &str) -> Option<String> {
     let is_separator = |c: char| c.is_whitespace() || c == ',';
-    let mut former = String::new();
+    let mut replaced = String::new();
     for piece in file.split_inclusive(is_separator) {
         let word = piece.trim_end_matches(is_separator);
         let release = Release::from_name(word);
-        match FORMER.iter().find(|(own, _)| Some(*own) == release) {
-            Some((_, stand_in)) => former += &piece.replacen(word, stand_in.name(), 1),
-            None => former += piece,
+        match FORMER.iter().find(|(current, _)| Some(*current) == release) {
+            Some((_, stand_in)) => replaced += &piece.replacen(word, stand_in.name(), 1),
+            None => replaced += piece,
         }
     }
-    (former != file).then_some(former)
+    (replaced != file).then_some(replaced)
 }

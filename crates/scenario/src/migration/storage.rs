@@ -1,9 +1,10 @@
-//! The runs that the lab kept in `sessionStorage`.
+//! Converts the runs that the old lab page kept in `sessionStorage`. Their format calls a cluster a
+//! "world", and a release behavior a "knob":
 //!
 //! ```text
 //! regionscope 1 SCENARIO SEED UNTIL_MS RUN_NUMBER
-//! text LINE                  each line of a scenario outside the library; or `same` as before
-//! world 8.5.2 0,0,0,1,…      the release, or `custom`, and the value of every knob
+//! text LINE                  each line of a non-library scenario; `same` repeats the last run's
+//! world 8.5.2 0,0,0,1,…      the release, or `custom`, and the value of every behavior
 //! at 0 step 0
 //! at 61000 all pd-ctl store
 //! at 62000 one 1 stop store 6
@@ -23,12 +24,14 @@ pub fn journal(stored: &str) -> Option<String> {
     runs.map(|stored| run(stored, &mut scenario)).collect()
 }
 
-/// One run. `scenario` carries the scenario's text from one run to the next.
+/// Converts one stored run to its journal entry. `scenario` carries the scenario's text from one
+/// run to the next, for `same`.
 fn run(stored: &str, scenario: &mut String) -> Option<String> {
     let mut lines = stored.lines().peekable();
-    let head: Vec<&str> = lines.next()?.split(' ').collect();
-    let [id, seed, until, number] = head[..] else { return None };
+    let header: Vec<&str> = lines.next()?.split(' ').collect();
+    let [id, seed, until, number] = header[..] else { return None };
     let mut until: u64 = until.parse().ok()?;
+
     if lines.next_if_eq(&"same").is_none() {
         scenario.clear();
         while let Some(line) = lines.next_if(|line| line.starts_with("text ")) {
@@ -38,7 +41,9 @@ fn run(stored: &str, scenario: &mut String) -> Option<String> {
             *scenario = library_scenario(id);
         }
     }
-    let (mut bookmarks, mut body) = (String::new(), format!("seed {seed}\n"));
+
+    let mut bookmarks = String::new();
+    let mut body = format!("seed {seed}\n");
     for line in lines {
         match line.split_once(' ')? {
             ("world", rest) => body += &format!("world {}\n", cluster(rest)?),
@@ -55,42 +60,51 @@ fn run(stored: &str, scenario: &mut String) -> Option<String> {
     Some(format!("== run {number}\n{bookmarks}{scenario}\nrun\n{body}until {until}ms\n"))
 }
 
+/// Converts a stored input, without its time, to the words of a run file.
 fn input(stored: &str) -> Option<String> {
     let (kind, rest) = stored.split_once(' ')?;
-    let targeted = || {
+    let split_cluster = || {
         let (index, rest) = rest.split_once(' ')?;
         Some((cluster_letter(index.parse().ok()?)?, rest))
     };
     match kind {
+        // Stored steps count from 0, and those in a run file from 1.
         "step" => Some(format!("step {}", rest.parse::<u64>().ok()?.checked_add(1)?)),
         "all" => Some(rest.to_owned()),
-        "one" => targeted().map(|(letter, command)| format!("in {letter} {command}")),
+        "one" => split_cluster().map(|(letter, command)| format!("in {letter} {command}")),
         "knobs" => {
-            let (letter, rest) = targeted()?;
+            let (letter, rest) = split_cluster()?;
             Some(format!("knobs of {letter} {}", cluster(rest)?))
         }
         _ => None,
     }
 }
 
-/// A cluster as run files had it: its release, or the closest one, and the knobs that differ. So
-/// later corrections of a release's knobs apply to stored runs as they do to links.
+/// Converts a stored cluster to the words of a run file: its release, or the closest one, and the
+/// behaviors that differ. That way, later corrections of a release's behaviors apply to stored runs
+/// as they do to links.
 fn cluster(stored: &str) -> Option<String> {
     let (name, values) = stored.split_once(' ')?;
-    let values: Vec<char> = values.split(',').map(|v| v.parse().ok()).collect::<Option<_>>()?;
+    let values: Vec<char> =
+        values.split(',').map(|digit| digit.parse().ok()).collect::<Option<_>>()?;
     if values.len() != knobs::NAMES.len() {
         return None;
     }
-    let differences = |defaults: &str| -> Vec<String> {
-        let all = knobs::NAMES.iter().zip(&values).zip(defaults.chars());
-        let changed = all.filter(|((_, value), default)| *value != default);
-        changed.map(|((knob, value), _)| format!(" {knob} {value}")).collect()
+
+    let overrides_of = |defaults: &str| -> Vec<String> {
+        let mut overrides = Vec::new();
+        for ((behavior, value), default) in knobs::NAMES.iter().zip(&values).zip(defaults.chars()) {
+            if *value != default {
+                overrides.push(format!(" {behavior} {value}"));
+            }
+        }
+        overrides
     };
     let is_mixture = name == "custom";
-    let (release, changed) = knobs::RELEASES
+    let (release, overrides) = knobs::RELEASES
         .iter()
         .filter(|(release, _)| is_mixture || *release == name)
-        .map(|(release, defaults)| (release, differences(defaults)))
-        .min_by_key(|(_, changed)| changed.len())?;
-    Some(format!("{}{release}{}", if is_mixture { "like " } else { "" }, changed.concat()))
+        .map(|(release, defaults)| (release, overrides_of(defaults)))
+        .min_by_key(|(_, overrides)| overrides.len())?;
+    Some(format!("{}{release}{}", if is_mixture { "like " } else { "" }, overrides.concat()))
 }

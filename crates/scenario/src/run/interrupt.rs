@@ -1,4 +1,5 @@
-//! Ending a script early, in such a way that the record still replays to the same run.
+//! Interrupts a run's script (its queue of lines) during a wait, and rewrites the recorded inputs
+//! so that they still replay to the same run.
 
 use commands::{Request, Wait};
 
@@ -6,26 +7,30 @@ use super::record::{Input, RunInput};
 use super::{Origin, Outcome, Run, Target};
 
 impl Run {
-    /// Ends the wait that is under way, and drops the lines behind it. Afterwards the run is as if
-    /// the lines that were carried out had been typed, the last one as a wait until now.
+    /// Ends the active wait, and drops the lines queued behind it. An input cannot start half a
+    /// step, so the step's executed lines are recorded as if the user had typed them.
     pub fn interrupt(&mut self) {
         self.settle();
-        let Some(waiting) = self.waiting.take() else { return };
+        let Some(active) = self.waiting.take() else { return };
         let now = self.now();
-        let wait = &mut self.issued[waiting.issued];
-        wait.request = Request::Wait(Wait::For(now.since(waiting.since)));
+
+        // Shorten the wait to a plain `wait` that ends now.
+        let wait = &mut self.issued[active.issued];
+        wait.request = Request::Wait(Wait::For(now.since(active.since)));
         wait.outcomes.fill(Some(Outcome::Reached(now)));
         let step = wait.origin.step();
 
-        let (first, begun) = self.remove_unfinished_inputs();
-        let lines = self.issued[..=waiting.issued].iter_mut().rev();
-        for line in lines.filter(|line| line.origin.step() == step).take(begun) {
+        let (position, executed_count) = self.remove_unfinished_inputs();
+        let newest_first = self.issued[..=active.issued].iter_mut().rev();
+        for line in newest_first.filter(|line| line.origin.step() == step).take(executed_count) {
             line.origin = Origin::Console;
             let action = RunInput::Issue { request: line.request.clone(), target: Target::All };
             // A line that is due comes before a command that is typed at the same moment.
-            let earlier = self.record.inputs[first..].partition_point(|input| input.at < line.at);
-            self.record.inputs.insert(first + earlier, Input { at: line.at, action });
+            let offset = self.record.inputs[position..].partition_point(|input| input.at < line.at);
+            self.record.inputs.insert(position + offset, Input { at: line.at, action });
         }
+
+        // The removed steps no longer count as started.
         let steps = self.record.inputs.iter().filter_map(|input| match input.action {
             RunInput::StartStep(step) => Some(step),
             RunInput::Issue { .. } | RunInput::SetKnobs { .. } | RunInput::NameCause(_) => None,
@@ -34,12 +39,14 @@ impl Run {
         self.unfinished.clear();
     }
 
-    /// Empties the queue, and removes from the record the step or wait that is under way and those
-    /// queued behind it. Returns its position in the record, and how many of its lines had begun.
+    /// Empties the queue, and removes from the record the input (a step or a typed wait) that is
+    /// executing, and those queued behind it. Returns that input's index in the record, and how
+    /// many of its lines had begun.
     fn remove_unfinished_inputs(&mut self) -> (usize, usize) {
-        let mut queued = std::mem::take(&mut self.queue).len();
+        let mut queued_lines = std::mem::take(&mut self.queue).len();
+        // Walk back from the newest input until the queued lines are accounted for.
         for position in (0..self.record.inputs.len()).rev() {
-            let lines = match self.record.inputs[position].action {
+            let line_count = match self.record.inputs[position].action {
                 RunInput::StartStep(step) => self.scenario.steps[step].lines.len(),
                 RunInput::Issue { request: Request::Wait(_), .. } => 1,
                 RunInput::Issue { .. } | RunInput::SetKnobs { .. } | RunInput::NameCause(_) => {
@@ -47,10 +54,10 @@ impl Run {
                 }
             };
             self.record.inputs.remove(position);
-            if queued < lines {
-                return (position, lines - queued);
+            if queued_lines < line_count {
+                return (position, line_count - queued_lines);
             }
-            queued -= lines;
+            queued_lines -= line_count;
         }
         unreachable!("every wait comes from an input")
     }

@@ -29,10 +29,11 @@ impl Run {
     /// The limit that the run has reached. From then on its clock stands still, a wait ends at once
     /// as not reached, and the lines after that wait are dropped. Commands and queries still work.
     pub fn limit(&self) -> Option<RunLimit> {
-        if MAX_RUN_MS <= self.now().0 {
+        if self.now().0 >= MAX_RUN_MS {
             return Some(RunLimit::Time);
         }
-        let is_full = self.worlds.iter().any(|world| world.cluster.is_history_full());
+        let is_full = self.worlds.iter().any(|simulated| simulated.cluster.is_history_full());
+        // A partly simulated moment has to be finished before the clock can stop.
         (is_full && !self.is_under_way()).then_some(RunLimit::History)
     }
 }

@@ -1,12 +1,15 @@
-//! A run: worlds in lock-step, and the script they are taken through.
+//! Runs a scenario on one or more simulated clusters in lock-step, usually one per release.
 //!
-//! Every world is given each command at the same simulated instant, and all clocks stand at the
-//! same moment whenever a function of [`Run`] returns. A line is carried out as soon as the one
-//! before it is done; only a wait lets time pass, and it ends when it holds in every world (or
-//! its limit has passed, which is written down, and the script goes on).
+//! Start with [`Run::perform`], which takes every user input, and [`Run::advance`], which lets
+//! simulated time pass. `record` saves and replays the inputs, and `judge` grades exercises.
 //!
-//! How a run is cut into slices by [`Run::advance`] changes nothing: conditions are looked at
-//! only every 100 ms from the start of a wait, whatever the slices are.
+//! The *script* is the queue of lines (commands, queries and waits) of the steps that were started.
+//! A line is executed as soon as the previous one is done. Only a wait takes time: it ends when its
+//! condition holds in every cluster, or when it times out, and the script continues either way.
+//! The *story* consists of the steps that are not optional. A *moment* is a simulated millisecond.
+//!
+//! Every cluster gets each command at the same moment. How the caller slices the time changes
+//! nothing, because a wait's condition is polled every 100 ms from the start of the wait.
 
 mod judge;
 mod limit;
@@ -17,77 +20,94 @@ use sim::sorted::{SortedMap, SortedSet};
 use std::collections::VecDeque;
 
 use sim::limits::MAX_RUN_MS;
-use sim::{Cluster, Command, Knobs, Millis, Release};
+use sim::{Cluster, Command, Millis, Release};
 
 use crate::divergence::{Comparison, Divergence};
-use crate::file::{Check, Expectation, Line, Scenario};
+use crate::file::{Check, Expectation, Line, Scenario, Step};
 use commands::{ConditionStatus, status};
 pub use commands::{Outcome, holds, measured};
 use commands::{Problem, Request, Wait};
 use judge::Watch;
 pub use judge::{Attempt, Blame, Foul, Harm, Settling, is_change};
 pub use limit::RunLimit;
-use record::{Input, Record, RunInput};
+use record::{ClusterConfig, Input, Record, RunInput};
 
-/// How often, in simulated milliseconds, a waiting script looks whether it may go on.
+/// How often the condition of a `wait until` is polled, in simulated milliseconds.
 const LOOK_EVERY_MS: u64 = 100;
 
-/// A scenario on its way through one or more worlds.
+/// A scenario that is being played on one or more simulated clusters.
 pub struct Run {
     scenario: Scenario,
     record: Record,
     worlds: Vec<World>,
-    /// Lines that are to be carried out, first to last.
+    /// The lines that have not been executed yet, in order.
     queue: VecDeque<(Origin, Request)>,
     waiting: Option<Waiting>,
     issued: Vec<Issued>,
     started: SortedSet<usize>,
-    /// Steps that are started and not done, each with the value of `dequeued` after its last line.
+    /// Each step that is started but not done, with the value that `dequeued_lines` will have
+    /// after its last line.
     unfinished: VecDeque<(usize, usize)>,
     /// The number of lines that have left the queue.
     dequeued: usize,
     /// By step: see [`Run::right_choices`].
     right_choices: SortedMap<usize, Vec<usize>>,
-    /// The judge's observations, from the start of the exercise on.
+    /// `None` until the exercise begins.
     watch: Option<Watch>,
     /// See [`Run::named_cause`].
     named_cause: Option<String>,
-    /// The first world with each other one; of worlds that part, one parts with the first.
+    /// Compares the first cluster with each other one. If any two diverge, one of them also
+    /// diverges from the first.
     comparisons: Vec<Comparison>,
-    /// The moment that the worlds are on their way to, once some of what is due has happened.
+    /// The moment of which [`Run::advance_bounded`] has processed only some events.
     under_way: Option<Millis>,
     observer: Option<Observer>,
     /// See [`Run::work`].
     work: u64,
 }
 
-/// Is shown each request as soon as it is done, with the worlds as they are at that moment: what a
-/// tool answers depends on it.
+/// A callback for each finished request. It gets the clusters in their state at that moment,
+/// because the output of a tool such as pd-ctl depends on that state.
 pub type Observer = Box<dyn FnMut(&Issued, &[World])>;
 
-/// A cluster under one set of knobs.
+/// One of the clusters that a run compares.
 pub struct World {
-    /// The release whose knobs it was given; `None` for a mixture of a person's making.
+    /// The release that it simulates; `None` if the user has mixed behaviors of several releases.
     pub release: Option<Release>,
     pub cluster: Cluster,
 }
 
+impl World {
+    /// Applies a command. An accepted upgrade also changes the release.
+    fn apply(&mut self, command: &Command) -> Outcome {
+        match self.cluster.apply(command) {
+            Ok(_) => {
+                self.release = command.upgraded_to().or(self.release);
+                Outcome::Done
+            }
+            Err(refusal) => Outcome::Refused(refusal),
+        }
+    }
+}
+
+/// The clusters that a request is sent to: all, or the one with this index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Target {
     All,
     One(usize),
 }
 
+/// Where a request comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Origin {
     /// A line of the scenario.
     Step {
-        /// Which step, from 0.
+        /// The index of the step.
         step: usize,
         /// The line's number in the file.
         line: usize,
     },
-    /// A person, beside the scenario.
+    /// The user, who typed or clicked it.
     Console,
 }
 
@@ -101,18 +121,18 @@ impl Origin {
     }
 }
 
-/// What was asked of the worlds, and what became of it.
+/// A request that was sent to the clusters, with its outcomes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Issued {
     pub at: Millis,
     pub origin: Origin,
     pub request: Request,
-    /// By world; `None` for a world it was not for, and while a wait goes on.
+    /// By cluster index; `None` for a cluster that was not targeted, and during a wait.
     pub outcomes: Vec<Option<Outcome>>,
 }
 
 impl Issued {
-    /// When it was done: a wait takes its time.
+    /// When the request finished. Only a wait finishes later than it was issued.
     fn end(&self) -> Millis {
         match self.outcomes.iter().flatten().next() {
             Some(Outcome::Reached(at) | Outcome::NotReached(at)) => *at,
@@ -126,24 +146,25 @@ impl Issued {
 pub struct Waiting {
     pub wait: Wait,
     pub since: Millis,
-    /// When it ends at the latest.
+    /// When it times out.
     pub deadline: Millis,
-    /// Its place in [`Run::issued`].
+    /// Its index in [`Run::issued`].
     pub issued: usize,
 }
 
 impl Waiting {
-    /// The next moment after `now` at which to look.
+    /// The first moment after `now` at which the wait may end.
     fn next_look(&self, now: Millis) -> Millis {
         match self.wait {
             Wait::For(_) => self.deadline,
             Wait::Until { .. } => {
-                let looks = now.since(self.since) / LOOK_EVERY_MS + 1;
-                self.since.after(looks * LOOK_EVERY_MS).min(self.deadline)
+                let polls = now.since(self.since) / LOOK_EVERY_MS + 1;
+                self.since.after(polls * LOOK_EVERY_MS).min(self.deadline)
             }
         }
     }
 
+    /// Whether the wait may end at `now`.
     fn is_look(&self, now: Millis) -> bool {
         let on_grid = now.since(self.since).is_multiple_of(LOOK_EVERY_MS);
         match self.wait {
@@ -154,35 +175,37 @@ impl Waiting {
 }
 
 impl Run {
-    /// A run at its beginning, one world for each set of knobs. Without a seed it has the
-    /// scenario's.
+    /// Creates a run at time zero, with one cluster for each configuration. The seed defaults to
+    /// the scenario's.
     ///
     /// # Errors
     /// If the scenario's cluster cannot be built.
     pub fn new(
         scenario: Scenario,
-        worlds: &[(Option<Release>, Knobs)],
+        clusters: &[ClusterConfig],
         seed: Option<u64>,
     ) -> Result<Run, Problem> {
         let seed = seed.unwrap_or(scenario.seed);
         let record = Record {
             scenario: scenario.id.clone(),
             seed,
-            worlds: worlds.to_vec(),
+            worlds: clusters.to_vec(),
             inputs: Vec::new(),
             until: Millis::ZERO,
         };
-        let build = |&(release, knobs): &(Option<Release>, Knobs)| {
-            Cluster::new(&scenario.setup, knobs, seed)
+
+        let build = |&ClusterConfig { release, behaviors }: &ClusterConfig| {
+            Cluster::new(&scenario.setup, behaviors, seed)
                 .map(|cluster| World { release, cluster })
                 .map_err(Problem::Setup)
         };
-        let worlds = worlds.iter().map(build).collect::<Result<Vec<World>, Problem>>()?;
-        let comparisons = worlds.iter().skip(1).map(|_| Comparison::default()).collect();
+        let clusters = clusters.iter().map(build).collect::<Result<Vec<World>, Problem>>()?;
+        let comparisons = clusters.iter().skip(1).map(|_| Comparison::default()).collect();
+
         let mut run = Run {
             scenario,
             record,
-            worlds,
+            worlds: clusters,
             queue: VecDeque::new(),
             waiting: None,
             issued: Vec::new(),
@@ -201,7 +224,7 @@ impl Run {
         Ok(run)
     }
 
-    /// A run of these releases.
+    /// Creates a run with one cluster for each release.
     ///
     /// # Errors
     /// If the scenario's cluster cannot be built.
@@ -210,12 +233,12 @@ impl Run {
         releases: &[Release],
         seed: Option<u64>,
     ) -> Result<Run, Problem> {
-        let worlds: Vec<_> = releases.iter().map(|r| (Some(*r), r.knobs())).collect();
-        Run::new(scenario, &worlds, seed)
+        let clusters: Vec<_> = releases.iter().copied().map(ClusterConfig::from_release).collect();
+        Run::new(scenario, &clusters, seed)
     }
 
-    /// A run in the release of the scenario's exercise, at the moment when that begins. All steps
-    /// are started at once, so the task begins in the same state for everybody.
+    /// Plays the scenario in its first release up to the start of the exercise. All steps are
+    /// queued at once, so the exercise begins in the same state for every learner.
     ///
     /// # Panics
     /// If the scenario's cluster cannot be built. That of a parsed scenario can.
@@ -225,10 +248,11 @@ impl Run {
         run
     }
 
-    /// The run of [`Run::at_task`] before any time has passed. It is there once it is idle.
+    /// Like [`Run::at_exercise_start`], but only queues the steps and lets no time pass. The
+    /// exercise begins once the caller has advanced the run until it is idle.
     ///
     /// # Panics
-    /// As [`Run::at_task`].
+    /// As [`Run::at_exercise_start`].
     pub fn towards_task(scenario: Scenario) -> Run {
         let release = scenario.releases[0];
         let mut run = Run::of_releases(scenario, &[release], None).expect("the reader checked it");
@@ -238,7 +262,7 @@ impl Run {
         run
     }
 
-    /// Shows `observer` each request from now on.
+    /// Calls `observer` for each request that finishes from now on.
     pub fn observe(&mut self, observer: Observer) {
         self.observer = Some(observer);
     }
@@ -247,16 +271,16 @@ impl Run {
         &self.scenario
     }
 
-    /// What the scenario expects of this world in the end, and for each of its checks whether it is
-    /// as expected now. `None` where it says nothing of the world's release.
-    pub fn expectation(&self, world: usize) -> Option<(&Expectation, Vec<bool>)> {
-        let World { release, cluster } = &self.worlds[world];
+    /// The scenario's `expect` block for this cluster's release, and for each of its checks whether
+    /// it passes now. `None` if the scenario has no block for that release.
+    pub fn expectation(&self, cluster_index: usize) -> Option<(&Expectation, Vec<bool>)> {
+        let World { release, cluster } = &self.worlds[cluster_index];
         let mut expectations = self.scenario.expectations.iter();
         let expected = expectations.find(|expected| Some(expected.release) == *release)?;
         Some((expected, met(&expected.checks, cluster)))
     }
 
-    /// The choices of a step's prediction that were right when it ended, in the first world.
+    /// The choices of a step's prediction that were right in the first cluster when the step ended.
     pub fn right_choices(&self, step: usize) -> &[usize] {
         self.right_choices.get(&step).map_or(&[], Vec::as_slice)
     }
@@ -266,39 +290,54 @@ impl Run {
         self.right_choices(step).first().copied()
     }
 
-    /// When the last step was done that is not optional.
+    /// When the last non-optional step finished; `None` if it has not.
     pub fn story_end(&self) -> Option<Millis> {
         self.done_before(self.scenario.steps.len())
     }
 
-    /// When the last step was done before the exercise, and before what there is to try.
+    /// When the exercise began; `None` while the steps before it are not done.
     pub fn exercise_start(&self) -> Option<Millis> {
         self.done_before(self.scenario.exercise_step())
     }
 
-    /// When every step before this one was done that is not optional.
+    /// When the non-optional steps before index `step` finished; `None` if they have not.
     fn done_before(&self, step: usize) -> Option<Millis> {
         let steps = &self.scenario.steps;
-        let Some(last) = steps[..step].iter().rposition(|step| !step.optional) else {
+        let Some(last_step) = steps[..step].iter().rposition(|step| !step.optional) else {
             return Some(Millis::ZERO);
         };
-        let is_over = self.next_step().is_none_or(|next| last < next) && self.is_done(last);
-        // A step that only explains has no lines.
-        let acting = steps[..=last].iter().rposition(|it| !it.optional && !it.lines.is_empty());
-        let line = self.issued.iter().rfind(|it| acting.is_some() && it.origin.step() == acting);
-        is_over.then(|| line.map_or(Millis::ZERO, Issued::end))
+        let are_all_started = self.next_step().is_none_or(|next| next > last_step);
+        if !are_all_started || !self.is_done(last_step) {
+            return None;
+        }
+
+        // A step that only explains has no lines, so take the time from the last one that has.
+        let has_lines = |step: &Step| !step.optional && !step.lines.is_empty();
+        let Some(timed_step) = steps[..=last_step].iter().rposition(has_lines) else {
+            return Some(Millis::ZERO);
+        };
+        Some(self.last_request_of_step(timed_step).map_or(Millis::ZERO, Issued::end))
     }
 
-    /// The last moment that belongs to a step, once it is done.
+    /// The last moment that belongs to a step; `None` until the step is done.
     pub fn last_moment(&self, step: usize) -> Option<Millis> {
-        let is_own = |issued: &&Issued| issued.origin.step() == Some(step);
-        let end = self.issued.iter().rfind(is_own).filter(|_| self.is_done(step))?.end();
-        // The next one may begin in the millisecond in which it ends.
-        let is_left = self.step_at(end) != Some(step);
-        Some(Millis(end.0.saturating_sub(u64::from(is_left))))
+        if !self.is_done(step) {
+            return None;
+        }
+        let end = self.last_request_of_step(step)?.end();
+        // If the next step begins in the same millisecond, that millisecond belongs to it.
+        if self.step_at(end) == Some(step) {
+            Some(end)
+        } else {
+            Some(Millis(end.0.saturating_sub(1)))
+        }
     }
 
-    /// The worlds, in the order in which they were given.
+    fn last_request_of_step(&self, step: usize) -> Option<&Issued> {
+        self.issued.iter().rfind(|issued| issued.origin.step() == Some(step))
+    }
+
+    /// The clusters, in the order in which they were given to [`Run::new`].
     pub fn worlds(&self) -> &[World] {
         &self.worlds
     }
@@ -307,8 +346,8 @@ impl Run {
         self.record.until
     }
 
-    /// The moments and the events of the queue that [`Run::advance`] and [`Run::advance_script`]
-    /// have gone through. It measures their cost alike on every machine.
+    /// The number of moments and events that [`Run::advance`] and [`Run::advance_script`] have
+    /// processed: a measure of their cost that is the same on every machine.
     pub fn work(&self) -> u64 {
         self.work
     }
@@ -317,7 +356,7 @@ impl Run {
         self.record.seed
     }
 
-    /// Everything that was asked so far, in order.
+    /// All requests so far, in order.
     pub fn issued(&self) -> &[Issued] {
         &self.issued
     }
@@ -326,7 +365,7 @@ impl Run {
         self.waiting.as_ref()
     }
 
-    /// Whether everything that was begun is done: no wait goes on and no line is left.
+    /// Whether the script is done: no wait is active and no line is queued.
     pub fn is_idle(&self) -> bool {
         self.waiting.is_none() && self.queue.is_empty()
     }
@@ -335,21 +374,22 @@ impl Run {
         self.started.contains(&step)
     }
 
-    /// The step whose line was the last to be carried out at that moment.
+    /// The step of the last line that was executed at or before `moment`.
     pub fn step_at(&self, moment: Millis) -> Option<usize> {
-        let mut before = self.issued.iter().rev().skip_while(|issued| moment < issued.at);
+        let mut before = self.issued.iter().rev().skip_while(|issued| issued.at > moment);
         before.find_map(|issued| issued.origin.step())
     }
 
-    /// When an input began to act: a step waits until those before it are done.
+    /// When an input took effect. For a step this can be later than the input, because its first
+    /// line is queued behind those of earlier steps.
     pub fn begun_at(&self, input: &Input) -> Millis {
         let RunInput::StartStep(step) = input.action else { return input.at };
-        let first = self.scenario.steps[step].lines.first().map(|line| line.number);
-        let is_first = |issued: &&Issued| match issued.origin {
-            Origin::Step { step: other, line } => other == step && Some(line) == first,
+        let first_line = self.scenario.steps[step].lines.first().map(|line| line.number);
+        let is_first_line = |issued: &&Issued| match issued.origin {
+            Origin::Step { step: other, line } => other == step && Some(line) == first_line,
             Origin::Console => false,
         };
-        self.issued.iter().rfind(is_first).map_or(input.at, |issued| issued.at)
+        self.issued.iter().rfind(is_first_line).map_or(input.at, |issued| issued.at)
     }
 
     /// Whether the step was started and its last line is done.
@@ -357,25 +397,25 @@ impl Run {
         self.is_started(step) && self.unfinished.iter().all(|(other, _)| *other != step)
     }
 
-    /// The first step that is part of the run and has not been started.
+    /// The first non-optional step that has not been started.
     pub fn next_step(&self) -> Option<usize> {
-        let steps = self.scenario.steps.iter().enumerate();
-        let mut waiting = steps.filter(|(i, step)| !step.optional && !self.is_started(*i));
-        waiting.next().map(|(index, _)| index)
+        let mut steps = self.scenario.steps.iter().enumerate();
+        steps.position(|(index, step)| !step.optional && !self.is_started(index))
     }
 
-    /// Performs an input now, and what the script then has to do at this moment. This is the only
-    /// way in which a person changes a run: a replay performs the same inputs at the same times.
+    /// Records and applies a user input, and executes the lines that are then due. Users change a
+    /// run only through this function, so replaying the recorded inputs reproduces the run.
     ///
-    /// Returns the place in [`Run::issued`] of a command or a query. A wait follows what the script
-    /// is still doing, and has no place yet.
+    /// Returns the index in [`Run::issued`] of a command or query, which is executed at once.
+    /// A wait is queued behind the script, and has no index yet.
     ///
     /// # Panics
-    /// If the scenario has no such step, or the run no such world.
+    /// If the scenario has no such step, or the run no such cluster.
     pub fn perform(&mut self, action: RunInput) -> Option<usize> {
         self.settle();
         self.record.inputs.push(Input { at: self.now(), action: action.clone() });
-        let issued = match action {
+
+        let request_index = match action {
             RunInput::StartStep(step) => {
                 self.started.insert(step);
                 for Line { number, request, .. } in &self.scenario.steps[step].lines {
@@ -390,54 +430,55 @@ impl Run {
                 None
             }
             RunInput::Issue { request, target } => {
-                if let Target::One(world) = target {
-                    assert!(world < self.worlds.len(), "there is no world {world} in this run");
+                if let Target::One(index) = target {
+                    assert!(index < self.worlds.len(), "there is no world {index} in this run");
                 }
                 self.carry_out(Origin::Console, request, target);
                 Some(self.issued.len() - 1)
             }
             RunInput::NameCause(cause) => {
+                // A diagnosis only counts before the learner changes the cluster.
                 if !self.is_repair_begun() {
                     self.named_cause = Some(cause);
                 }
                 None
             }
-            RunInput::SetKnobs { world, release, knobs } => {
-                self.worlds[world].release = release;
-                let changed = self.worlds[world].cluster.apply(&Command::SetKnobs(knobs));
+            RunInput::SetKnobs { world: cluster_index, release, knobs } => {
+                self.worlds[cluster_index].release = release;
+                let changed = self.worlds[cluster_index].cluster.apply(&Command::SetKnobs(knobs));
                 changed.expect("a change of knobs is never refused");
                 None
             }
         };
+
         self.run_due();
-        issued
+        request_index
     }
 
-    /// Starts a step: its lines follow whatever is not done yet. Optional steps too, and again one
-    /// that has run before.
+    /// Appends a step's lines to the script. The step may be optional, or have run before.
     pub fn start_step(&mut self, step: usize) {
         self.perform(RunInput::StartStep(step));
     }
 
-    /// Issues a request beside the scenario: see [`Run::perform`].
+    /// Issues a request of the user: see [`Run::perform`].
     pub fn issue(&mut self, request: Request, target: Target) -> Option<usize> {
         self.perform(RunInput::Issue { request, target })
     }
 
-    /// Starts the next step, and returns which; `None` if all are started.
+    /// Starts the next step and returns its index; `None` if all are started.
     pub fn start_next_step(&mut self) -> Option<usize> {
         let step = self.next_step()?;
         self.start_step(step);
         Some(step)
     }
 
-    /// Starts every step that is left, each after the one before it.
+    /// Queues all remaining non-optional steps, in order.
     pub fn start_all(&mut self) {
         while self.start_next_step().is_some() {}
     }
 
-    /// Lets time pass in all worlds, and carries out the script's lines as they fall due, also
-    /// those at `until` itself. It ends earlier at a [`Run::limit`].
+    /// Advances all clusters to `until`, and executes the script's lines as they fall due,
+    /// including those at `until`. Stops earlier if the run reaches a [`Run::limit`].
     ///
     /// # Panics
     /// If `until` is in the past.
@@ -451,7 +492,7 @@ impl Run {
         self.compare();
     }
 
-    /// The same, but no further than to the moment at which the script is done.
+    /// Like [`Run::advance`], but stops as soon as the script is done.
     pub fn advance_script(&mut self, until: Millis) {
         self.settle();
         self.run_due();
@@ -461,12 +502,12 @@ impl Run {
         self.compare();
     }
 
-    /// Lets time pass until the script is done: no wait goes on, and no line is left.
+    /// Advances until the script is done.
     pub fn finish_script(&mut self) {
         self.advance_script(Millis(u64::MAX));
     }
 
-    /// Plays every step before the exercise, and before what there is to try.
+    /// Plays the steps before the exercise, one after the other.
     pub fn play_to_exercise(&mut self) {
         while self.next_step().is_some_and(|step| step < self.scenario.exercise_step()) {
             self.start_next_step();
@@ -474,7 +515,7 @@ impl Run {
         }
     }
 
-    /// Lets time pass until the script wants to look whether its wait is over, or to `until`.
+    /// Advances to the next poll of the active wait, or to `until` if that is earlier.
     fn advance_to_next_look(&mut self, until: Millis) {
         let now = self.now();
         let next = self.waiting.as_ref().map_or(until, |waiting| waiting.next_look(now));
@@ -482,44 +523,59 @@ impl Run {
         self.run_due();
     }
 
-    /// Lets time pass until something has happened in some world, until the script is done, or to
-    /// `limit`. Returns whether anything has happened.
+    /// Advances until some cluster emits an event, the script finishes, or `limit` is reached.
+    /// Returns whether there was an event.
     pub fn advance_to_event(&mut self, limit: Millis) -> bool {
         self.settle();
-        let count = |run: &Run| -> usize {
-            run.worlds.iter().map(|world| world.cluster.events().len()).sum()
-        };
-        let (before, was_idle, mut left) = (count(self), self.is_idle(), usize::MAX);
-        while self.can_go_towards(limit) && count(self) == before && self.is_idle() == was_idle {
-            self.advance_bounded(limit, &mut left);
+        let events_before = self.event_count();
+        let was_idle = self.is_idle();
+
+        let mut budget = usize::MAX;
+        while self.can_go_towards(limit)
+            && self.event_count() == events_before
+            && self.is_idle() == was_idle
+        {
+            self.advance_bounded(limit, &mut budget);
         }
-        count(self) != before
+        self.event_count() != events_before
     }
 
-    /// Goes to the next moment at which something is due, or to `limit`; but lets no more happen on
-    /// the way than is `left`, and takes that from it. A busy moment of ten thousand regions is
-    /// gone through in slices: while it is under way, [`Run::now`] is still the moment before.
-    pub fn advance_bounded(&mut self, limit: Millis, left: &mut usize) {
+    fn event_count(&self) -> usize {
+        self.worlds.iter().map(|simulated| simulated.cluster.events().len()).sum()
+    }
+
+    /// Advances to the next moment at which something is due, or to `limit`. Processes at most
+    /// `budget` queued events, and subtracts them from it.
+    ///
+    /// With 10,000 Regions one moment can be more work than fits into a frame, so it may take
+    /// several calls. Until it is complete, [`Run::now`] remains the previous moment.
+    pub fn advance_bounded(&mut self, limit: Millis, budget: &mut usize) {
         if self.limit().is_some() {
             return;
         }
+        // The judge samples a moment just before the clock leaves it.
         if self.under_way.is_none() && self.now() < limit {
             self.sample();
         }
+
         let moment = self.under_way.take().unwrap_or_else(|| self.next_moment(limit));
-        if !self.worlds.iter_mut().all(|world| world.cluster.advance_bounded(moment, left)) {
-            self.under_way = Some(moment);
-            return;
+        for simulated in &mut self.worlds {
+            let is_complete = simulated.cluster.advance_bounded(moment, budget);
+            if !is_complete {
+                self.under_way = Some(moment);
+                return;
+            }
         }
         self.record.until = moment;
         self.run_due();
     }
 
+    /// Whether [`Run::advance_bounded`] has left a moment partly simulated.
     pub fn is_under_way(&self) -> bool {
         self.under_way.is_some()
     }
 
-    /// Ends the moment that is under way: whatever is asked of a run comes between two of them.
+    /// Finishes a partly simulated moment, so that no request lands inside one.
     pub fn settle(&mut self) {
         if let Some(moment) = self.under_way.take() {
             self.finish_moment(moment);
@@ -527,34 +583,35 @@ impl Run {
         }
     }
 
-    /// When something may happen next, by `limit`: nothing does in between, but a wait may end.
+    /// The next moment at which a cluster has an event due, the active wait is polled or the judge
+    /// takes a sample; `limit` if that is earlier.
     fn next_moment(&self, limit: Millis) -> Millis {
-        let due = self.worlds.iter().filter_map(|world| world.cluster.next_due()).min();
-        let next = self.waiting.as_ref().map(|waiting| waiting.next_look(self.now()));
-        let sample = self.watch.as_ref().map(|watch| watch.next);
-        let next = due.into_iter().chain(next).chain(sample).min().unwrap_or(limit);
-        next.max(self.now().after(1)).min(limit).min(Millis(MAX_RUN_MS))
+        let event = self.worlds.iter().filter_map(|simulated| simulated.cluster.next_due()).min();
+        let poll = self.waiting.as_ref().map(|wait| wait.next_look(self.now()));
+        let sample = self.watch.as_ref().map(|judge| judge.next);
+        let earliest = event.into_iter().chain(poll).chain(sample).min().unwrap_or(limit);
+        earliest.max(self.now().after(1)).min(limit).min(Millis(MAX_RUN_MS))
     }
 
-    /// Takes the scenario from where it stands through its remaining steps and on to its end (or
-    /// later, where its waits take longer).
+    /// Plays the remaining steps, and advances to the scenario's `end`, or beyond it if the waits
+    /// take longer.
     pub fn run_to_end(&mut self) {
         self.start_all();
         self.advance(self.scenario.end.max(self.now()));
         self.finish_script();
     }
 
-    /// Where the first two worlds parted, if they have.
+    /// The first difference between the first two clusters, if they have diverged.
     pub fn divergence(&self) -> Option<&Divergence> {
         self.comparisons.first()?.divergence()
     }
 
-    /// Where worlds first parted, if any have: the two of them, and how they did.
+    /// The earliest difference between any two clusters, preceded by their indices.
     pub fn first_divergence(&self) -> Option<(usize, usize, &Divergence)> {
-        let pairs = self.comparisons.iter().zip(1..);
-        let parted =
-            pairs.filter_map(|(comparison, other)| Some((other, comparison.divergence()?)));
-        let (other, divergence) = parted.min_by_key(|(_, divergence)| divergence.at)?;
+        // Each finder compares cluster 0 with one of the clusters 1, 2, …
+        let finders = self.comparisons.iter().zip(1..);
+        let diverged = finders.filter_map(|(finder, other)| Some((other, finder.divergence()?)));
+        let (other, divergence) = diverged.min_by_key(|(_, divergence)| divergence.at)?;
         Some((0, other, divergence))
     }
 
@@ -563,32 +620,37 @@ impl Run {
         &self.record
     }
 
+    /// Searches the clusters' new events for a divergence.
     fn compare(&mut self) {
         if let [first, others @ ..] = self.worlds.as_slice() {
-            for (comparison, other) in self.comparisons.iter_mut().zip(others) {
-                comparison.look(first.cluster.events(), other.cluster.events());
+            for (finder, other) in self.comparisons.iter_mut().zip(others) {
+                finder.look(first.cluster.events(), other.cluster.events());
             }
         }
     }
 
-    /// Goes from one moment to the next, so that all worlds stop together if one reaches a limit.
+    /// Advances moment by moment, so that all clusters stop together if one reaches a limit.
     fn advance_worlds(&mut self, until: Millis) {
         while self.can_go_towards(until) {
             self.sample();
-            let (moment, mut left) = (self.next_moment(until), usize::MAX);
-            for world in &mut self.worlds {
-                world.cluster.dispatch_due(moment, &mut left);
+            let moment = self.next_moment(until);
+            // The budget is unlimited, and only serves to count the events.
+            let mut budget = usize::MAX;
+            for simulated in &mut self.worlds {
+                simulated.cluster.dispatch_due(moment, &mut budget);
             }
-            self.work += 1 + (usize::MAX - left) as u64;
+            let event_count = usize::MAX - budget;
+            self.work += 1 + event_count as u64;
             self.record.until = moment;
         }
         self.finish_moment(self.now());
     }
 
+    /// Processes all remaining events up to `moment`, and sets all clocks to it.
     fn finish_moment(&mut self, moment: Millis) {
-        for world in &mut self.worlds {
-            world.cluster.advance(moment);
-            let now = world.cluster.now();
+        for World { cluster, .. } in &mut self.worlds {
+            cluster.advance(moment);
+            let now = cluster.now();
             assert!(now == moment, "a world stopped at {now:?} on its way to {moment:?}");
         }
         self.record.until = moment;
@@ -598,10 +660,11 @@ impl Run {
         self.now() < goal && self.limit().is_none()
     }
 
-    /// Ends the wait if it has come to its end, and carries out what follows until the next wait.
+    /// Ends the active wait if it is over, and executes the queued lines up to the next wait.
     fn run_due(&mut self) {
         loop {
             if self.waiting.is_some() && !self.end_wait() {
+                // At a limit the clock stands still, so the wait would never end.
                 if self.limit().is_some() {
                     self.queue.clear();
                     self.close_wait(vec![Some(Outcome::NotReached(self.now())); self.worlds.len()]);
@@ -609,6 +672,7 @@ impl Run {
                 }
                 return;
             }
+
             self.finish_steps();
             let Some((origin, request)) = self.queue.pop_front() else {
                 break;
@@ -619,7 +683,7 @@ impl Run {
         self.compare();
     }
 
-    /// Ends the steps whose last line is done.
+    /// Marks the steps whose last line is done as finished, and decides their predictions.
     fn finish_steps(&mut self) {
         while let Some((step, _)) = self.unfinished.pop_front_if(|(_, end)| *end <= self.dequeued) {
             self.right_choices.insert(step, self.right_choices_now(step));
@@ -627,64 +691,71 @@ impl Run {
         }
     }
 
+    /// Applies a command, notes a query or begins a wait, and appends it to [`Run::issued`].
     fn carry_out(&mut self, origin: Origin, request: Request, target: Target) {
         let at = self.now();
+        let request_index = self.issued.len();
+        let is_targeted = |index| target == Target::All || target == Target::One(index);
         let mut outcomes: Vec<Option<Outcome>> = vec![None; self.worlds.len()];
+
         match &request {
             Request::Command(command) => {
                 self.watch_command(origin);
-                for (index, world) in self.worlds.iter_mut().enumerate() {
-                    if target == Target::All || target == Target::One(index) {
-                        outcomes[index] = Some(match world.cluster.apply(command) {
-                            Ok(_) => {
-                                world.release = command.upgraded_to().or(world.release);
-                                Outcome::Done
-                            }
-                            Err(refusal) => Outcome::Refused(refusal),
-                        });
+                for (index, simulated) in self.worlds.iter_mut().enumerate() {
+                    if is_targeted(index) {
+                        outcomes[index] = Some(simulated.apply(command));
                     }
                 }
             }
+            // The observer computes the answer of a query.
             Request::Query(_) => {
                 for (index, outcome) in outcomes.iter_mut().enumerate() {
-                    if target == Target::All || target == Target::One(index) {
+                    if is_targeted(index) {
                         *outcome = Some(Outcome::Asked);
                     }
                 }
             }
             Request::Wait(wait) => {
                 let (Wait::For(ms) | Wait::Until { at_most_ms: ms, .. }) = wait;
-                let (wait, deadline, issued) = (wait.clone(), at.after(*ms), self.issued.len());
-                self.waiting = Some(Waiting { wait, since: at, deadline, issued });
+                let deadline = at.after(*ms);
+                self.waiting = Some(Waiting {
+                    wait: wait.clone(),
+                    since: at,
+                    deadline,
+                    issued: request_index,
+                });
             }
         }
+
         let is_done = !matches!(request, Request::Wait(_));
         self.issued.push(Issued { at, origin, request, outcomes });
         if is_done {
-            self.show(self.issued.len() - 1);
+            self.show(request_index);
         }
         self.compare();
     }
 
-    /// Shows the observer a request that is done.
-    fn show(&mut self, issued: usize) {
+    fn show(&mut self, request_index: usize) {
         if let Some(observer) = &mut self.observer {
-            observer(&self.issued[issued], &self.worlds);
+            observer(&self.issued[request_index], &self.worlds);
         }
     }
 
-    /// Looks whether the wait is over; if so, writes down how it ended. It is over when it is
-    /// settled in every world: it holds there, or it no longer can.
+    /// Ends the active wait if it is over, and returns whether it did. A wait is over when it times
+    /// out, or when in every cluster its condition either holds or can no longer hold.
     fn end_wait(&mut self) -> bool {
         let now = self.now();
-        let Some(waiting) = self.waiting.as_ref().filter(|waiting| waiting.is_look(now)) else {
-            return false;
-        };
-        let statuses: Vec<ConditionStatus> =
-            self.worlds.iter().map(|world| status(&waiting.wait, &world.cluster)).collect();
-        if now < waiting.deadline && statuses.contains(&ConditionStatus::NotYet) {
+        let Some(active) = &self.waiting else { return false };
+        if !active.is_look(now) {
             return false;
         }
+
+        let statuses: Vec<ConditionStatus> =
+            self.worlds.iter().map(|simulated| status(&active.wait, &simulated.cluster)).collect();
+        if now < active.deadline && statuses.contains(&ConditionStatus::NotYet) {
+            return false;
+        }
+
         let outcomes = statuses.into_iter().map(|status| {
             Some(match status {
                 ConditionStatus::Holds => Outcome::Reached(now),
@@ -695,15 +766,16 @@ impl Run {
         true
     }
 
+    /// Ends the active wait with these outcomes, one per cluster.
     fn close_wait(&mut self, outcomes: Vec<Option<Outcome>>) {
-        if let Some(Waiting { issued, .. }) = self.waiting.take() {
-            self.issued[issued].outcomes = outcomes;
-            self.show(issued);
+        if let Some(Waiting { issued: request_index, .. }) = self.waiting.take() {
+            self.issued[request_index].outcomes = outcomes;
+            self.show(request_index);
         }
     }
 }
 
-/// For each check, whether it is as it should be.
+/// For each check, whether it passes in the cluster's current state.
 fn met(checks: &[Check], cluster: &Cluster) -> Vec<bool> {
     checks.iter().map(|check| holds(&check.condition, cluster) == check.holds).collect()
 }

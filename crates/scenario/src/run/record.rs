@@ -1,5 +1,5 @@
-//! What has to be kept of a run so that it can be replayed: its seed, its scenario, each world's
-//! knobs, and what people did, with times. The rest follows.
+//! Records and replays a run. The simulation is deterministic, so a record needs only the scenario,
+//! the seed, each cluster's release and behaviors, and the user's inputs with their times.
 
 use std::collections::VecDeque;
 
@@ -9,64 +9,84 @@ use super::{Run, Target};
 use crate::file::Scenario;
 use commands::{Problem, Request};
 
-/// A run, as its causes.
+/// Everything that is needed to replay a run of a scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Record {
-    /// The scenario's id.
     pub scenario: String,
     pub seed: u64,
-    /// The knobs each world began with, and the release they are of.
-    pub worlds: Vec<(Option<Release>, Knobs)>,
-    /// What people did, in order.
+    /// The release and the behaviors with which each cluster began.
+    pub worlds: Vec<ClusterConfig>,
+    /// The user's inputs, in order.
     pub inputs: Vec<Input>,
     /// How far the run went.
     pub until: Millis,
 }
 
-/// Something a person did.
+/// The release and the behaviors that a simulated cluster runs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ClusterConfig {
+    /// `None` if the behaviors are a mixture that is not named after a release.
+    pub release: Option<Release>,
+    pub behaviors: Knobs,
+}
+
+impl ClusterConfig {
+    /// A release with its own behaviors.
+    pub fn from_release(release: Release) -> ClusterConfig {
+        ClusterConfig { release: Some(release), behaviors: release.knobs() }
+    }
+
+    /// Behaviors that are not named after a release.
+    pub fn from_behaviors(behaviors: Knobs) -> ClusterConfig {
+        ClusterConfig { release: None, behaviors }
+    }
+}
+
+/// A user input, with its simulated time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Input {
     pub at: Millis,
     pub action: RunInput,
 }
 
+/// A way in which the user changes a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RunInput {
+    /// Starts the scenario's step with this index.
     StartStep(usize),
-    /// Asked for something beside the scenario.
-    Issue {
-        request: Request,
-        target: Target,
-    },
-    /// Named the cause of a drill's fault, by the ID of the drill that has it.
+    /// Issues a command, query or wait that is not part of the scenario.
+    Issue { request: Request, target: Target },
+    /// Names the cause of a drill's fault, by the ID of the drill that has it.
     NameCause(String),
+    /// Switches a running cluster to other behaviors.
     SetKnobs {
         world: usize,
-        /// The release the knobs are of.
+        /// The release that has these behaviors; `None` for a mixture.
         release: Option<Release>,
         knobs: Knobs,
     },
 }
 
 impl Record {
-    /// The same run only up to `until`, with everything done until then: where a branch begins.
+    /// A copy that ends at `until`, including the inputs at that moment. A branch starts from it.
     #[must_use]
     pub fn cut(&self, until: Millis) -> Record {
-        let mut cut = self.clone();
-        cut.inputs.retain(|input| input.at <= until);
-        cut.until = cut.until.min(until);
-        cut
+        let mut truncated = self.clone();
+        truncated.inputs.retain(|input| input.at <= until);
+        truncated.until = truncated.until.min(until);
+        truncated
     }
 
-    /// Makes a run that has not begun take every step that is not optional, and end where its
-    /// scenario says. Returns whether it had not begun.
+    /// If the record is still empty, makes it play all non-optional steps up to the scenario's
+    /// `end`. Returns whether it was empty.
     pub fn begin_all(&mut self, scenario: &Scenario) -> bool {
-        if !self.inputs.is_empty() || Millis::ZERO < self.until {
+        if !self.inputs.is_empty() || self.until > Millis::ZERO {
             return false;
         }
         let steps = scenario.steps.iter().enumerate().filter(|(_, step)| !step.optional);
-        let start = |(step, _)| Input { at: Millis::ZERO, action: RunInput::StartStep(step) };
-        (self.inputs, self.until) = (steps.map(start).collect(), scenario.end);
+        let start = |(index, _)| Input { at: Millis::ZERO, action: RunInput::StartStep(index) };
+        self.inputs = steps.map(start).collect();
+        self.until = scenario.end;
         true
     }
 
@@ -74,8 +94,8 @@ impl Record {
     pub fn keep_clusters(&mut self, count: usize) {
         self.worlds.truncate(count);
         self.inputs.retain(|input| match input.action {
-            RunInput::Issue { target: Target::One(world), .. }
-            | RunInput::SetKnobs { world, .. } => world < count,
+            RunInput::Issue { target: Target::One(cluster_index), .. }
+            | RunInput::SetKnobs { world: cluster_index, .. } => cluster_index < count,
             RunInput::Issue { target: Target::All, .. }
             | RunInput::StartStep(_)
             | RunInput::NameCause(_) => true,
@@ -87,29 +107,29 @@ impl Record {
         check(scenario, self).is_ok()
     }
 
-    /// Whether `other` went through all of this, too: the same actions at the same times in the
-    /// same worlds, and what it did besides came later.
+    /// Whether `other` continues this run: it starts alike, has the same inputs at the same times,
+    /// and gets as far as this one before its next input.
     pub fn is_within(&self, other: &Record) -> bool {
-        let rest = other.inputs.get(self.inputs.len()).map_or(other.until, |next| next.at);
+        let same_until = other.inputs.get(self.inputs.len()).map_or(other.until, |next| next.at);
         self.scenario == other.scenario
             && self.seed == other.seed
             && self.worlds == other.worlds
             && other.inputs.starts_with(&self.inputs)
-            && self.until <= rest
+            && self.until <= same_until
     }
 
-    /// The first action of this that `other` does not have, and when it was done.
+    /// This record's first input after those that it has in common with `other`.
     pub fn first_other(&self, other: &Record) -> Option<&Input> {
         self.inputs.get(self.shared(other))
     }
 
-    /// How many actions the two begin with that are the same.
+    /// The length of the common prefix of the two records' inputs.
     pub fn shared(&self, other: &Record) -> usize {
         self.inputs.iter().zip(&other.inputs).take_while(|(a, b)| a == b).count()
     }
 }
 
-/// What is left to do of a record that is being replayed.
+/// The remaining inputs of a record that is being replayed.
 #[derive(Clone, Debug)]
 pub struct Replay {
     inputs: VecDeque<Input>,
@@ -117,8 +137,8 @@ pub struct Replay {
 }
 
 impl Replay {
-    /// A run at its beginning, and what is to be done in it. With other knobs in the record the
-    /// same inputs are performed in other worlds.
+    /// Creates a run at time zero, and the replay that feeds it the record's inputs. To try the
+    /// same inputs in other releases, change the record's clusters first.
     ///
     /// # Errors
     /// If the record does not fit the scenario, or its cluster cannot be built.
@@ -129,9 +149,8 @@ impl Replay {
         Ok((run, replay))
     }
 
-    /// Performs the inputs that are due now. Returns the moment to which time has to pass before
-    /// the next call; `None` once the run is where it was left. On the way there time may pass in
-    /// steps of any length.
+    /// Performs the inputs that are due now. Returns the moment to which the caller has to advance
+    /// the run, in slices of any length, before calling again; `None` once the replay is over.
     pub fn next(&mut self, run: &mut Run) -> Option<Millis> {
         while let Some(input) = self.inputs.pop_front_if(|input| input.at <= run.now()) {
             run.perform(input.action);
@@ -152,7 +171,7 @@ impl Replay {
 }
 
 impl Run {
-    /// Replays a recorded run, to where it was left.
+    /// Replays a record to its end.
     ///
     /// # Errors
     /// If the record does not fit the scenario. Nothing is run then.
@@ -165,26 +184,31 @@ impl Run {
     }
 }
 
+/// Checks that the record belongs to the scenario, that its inputs are in order of time, and that
+/// they refer to existing steps and clusters.
 pub(crate) fn check(scenario: &Scenario, record: &Record) -> Result<(), Problem> {
     if scenario.id != record.scenario {
-        let (recorded, given) = (record.scenario.clone(), scenario.id.clone());
-        return Err(Problem::OtherScenario { recorded, given });
+        return Err(Problem::OtherScenario {
+            recorded: record.scenario.clone(),
+            given: scenario.id.clone(),
+        });
     }
-    let mut before = Millis::ZERO;
+
+    let mut previous_at = Millis::ZERO;
     for Input { at, action } in &record.inputs {
-        if *at < before || record.until < *at {
+        if *at < previous_at || *at > record.until {
             return Err(Problem::OutOfOrder(*at));
         }
-        before = *at;
+        previous_at = *at;
         match *action {
-            RunInput::StartStep(step) if scenario.steps.len() <= step => {
+            RunInput::StartStep(step) if step >= scenario.steps.len() => {
                 return Err(Problem::NoSuchStep(step));
             }
-            RunInput::Issue { target: Target::One(world), .. }
-            | RunInput::SetKnobs { world, .. }
-                if record.worlds.len() <= world =>
+            RunInput::Issue { target: Target::One(cluster_index), .. }
+            | RunInput::SetKnobs { world: cluster_index, .. }
+                if cluster_index >= record.worlds.len() =>
             {
-                return Err(Problem::NoSuchCluster(world));
+                return Err(Problem::NoSuchCluster(cluster_index));
             }
             RunInput::StartStep(_)
             | RunInput::Issue { .. }

@@ -1,4 +1,4 @@
-//! The space on a store's disk, and when TiKV takes the disk for full.
+//! The space on a store's disk, and when TiKV considers the disk full.
 
 /// MiB in a GiB.
 pub const GIB: u64 = 1_024;
@@ -11,9 +11,9 @@ const RESERVE_MIB: u64 = 5 * GIB;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct DiskSpace {
     pub capacity_mib: u64,
-    /// What the store's replicas take.
+    /// The space that the store's replicas take.
     pub used_mib: u64,
-    /// What the replicas and other files leave.
+    /// The space left by the replicas and other files.
     pub available_mib: u64,
 }
 
@@ -39,6 +39,7 @@ impl DiskSpace {
         (self.capacity_mib - self.available_mib) * 100 / self.capacity_mib.max(1)
     }
 
+    /// Compares the available space with TiKV's reserve.
     /// TiKV: `components/server/src/common.rs:DiskUsageChecker`.
     pub fn usage(self) -> DiskUsage {
         let reserve = RESERVE_MIB.max(self.capacity_mib / 20);

@@ -1,7 +1,7 @@
 //! A 64-bit digest of a run, the same natively and in wasm.
 
-/// Folds numbers and bytes into 64 bits, by FNV-1a over little-endian bytes with a final mix. Not
-/// against an adversary: it tells whether two runs went the same way.
+/// Hashes numbers and bytes into 64 bits, by FNV-1a over little-endian bytes with a final mix. It
+/// is not cryptographic: it only tells whether two runs went the same way.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Fingerprint(u64);
 
@@ -25,6 +25,7 @@ impl Fingerprint {
         }
     }
 
+    /// The digest, after a final mix of its bits.
     pub(crate) fn value(self) -> u64 {
         let z = (self.0 ^ (self.0 >> 32)).wrapping_mul(0xD6E8_FEB8_6659_FD93);
         z ^ (z >> 32)

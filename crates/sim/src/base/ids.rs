@@ -1,4 +1,4 @@
-//! Ids and simulated time, as types that cannot be mixed up, and that print.
+//! IDs and simulated time, as distinct types so that they cannot be mixed up.
 
 use std::fmt;
 
@@ -45,7 +45,7 @@ impl PdMemberId {
     /// The members with which every simulated PD begins.
     pub const ALL: [PdMemberId; 3] = [PdMemberId(1), PdMemberId(2), PdMemberId(3)];
 
-    /// Every member that a simulated PD can have, the first ones last.
+    /// Every member that a simulated PD can have: those that can be added, then the initial ones.
     pub fn possible() -> impl Iterator<Item = PdMemberId> {
         [4, 5, 6].map(PdMemberId).into_iter().chain(PdMemberId::ALL)
     }

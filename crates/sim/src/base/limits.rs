@@ -24,7 +24,7 @@ pub const MAX_CUSTOM_RULES: usize = 128;
 pub const MAX_RUN_MS: u64 = 31 * DAY;
 /// The estimated size of a cluster's events, Raft logs and undelivered messages.
 pub const MAX_HISTORY_BYTES: u64 = 512 << 20;
-/// Requests a minute and Region: one a millisecond.
+/// Requests per minute and Region: one per millisecond.
 pub const MAX_PER_MINUTE: u64 = 60_000;
 /// Writes that a scenario file puts into the log of one peer.
 pub const MAX_WRITES_AHEAD: u64 = 1_000;
@@ -99,6 +99,7 @@ impl fmt::Display for Limit {
     }
 }
 
+/// The totals over all Regions that the limits apply to.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct RegionTotals {
     regions: u64,
@@ -108,8 +109,9 @@ pub struct RegionTotals {
 }
 
 impl RegionTotals {
-    pub fn of(replicas: impl Iterator<Item = u64>) -> RegionTotals {
-        replicas.fold(RegionTotals::default(), |sum, replicas| RegionTotals {
+    /// The totals of Regions with these numbers of replicas.
+    pub fn of(replica_counts: impl Iterator<Item = u64>) -> RegionTotals {
+        replica_counts.fold(RegionTotals::default(), |sum, replicas| RegionTotals {
             regions: sum.regions + 1,
             replicas: sum.replicas.max(replicas),
             peers: sum.peers + replicas,
@@ -134,7 +136,11 @@ impl RegionTotals {
             (Limit::Peers, before.peers, self.peers),
             (Limit::PeerPairs, before.pairs, self.pairs),
         ];
-        let mut grown = totals.into_iter().filter(|(_, before, after)| before < after);
-        grown.try_for_each(|(limit, _, after)| limit.check(after))
+        for (limit, old_total, new_total) in totals {
+            if new_total > old_total {
+                limit.check(new_total)?;
+            }
+        }
+        Ok(())
     }
 }

@@ -1,5 +1,6 @@
-//! What everything else is made of: ids, regions, stores, releases, and seeded randomness. Knows
-//! nothing else of this crate.
+//! The basic types of the simulation: IDs and time, regions, stores, releases, sorted collections
+//! and seeded randomness. This module imports nothing else from the crate. Start reading at
+//! `region.rs` and `store.rs`, then at `release.rs`.
 
 pub mod ids;
 pub mod calendar;

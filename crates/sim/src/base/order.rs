@@ -3,7 +3,7 @@
 use crate::base::ids::EventId;
 use crate::base::sorted::Order;
 
-/// The latest event first, each once.
+/// Sorts the causes with the latest event first, and removes duplicates.
 pub(crate) fn nearest_first(mut causes: Vec<EventId>) -> Vec<EventId> {
     causes.order_by(|a, b| b.cmp(a));
     causes.dedup();

@@ -1,5 +1,5 @@
-//! The only source of chance: a small seeded generator, the same bits on every machine. Tests that
-//! generate clusters and faults draw from one of their own.
+//! The simulation's only source of randomness: a small seeded generator that gives the same bits on
+//! every machine. Tests that generate clusters and faults use an instance of their own.
 
 /// SplitMix64 (Steele, Lea, Flood 2014): 64 bits of state, a full period, no floats.
 #[derive(Clone, Debug)]
@@ -29,7 +29,7 @@ impl Prng {
         low + self.roll() % (high - low + 1)
     }
 
-    /// A place among `count`.
+    /// A random index below `count`.
     pub fn below(&mut self, count: usize) -> usize {
         self.between(0, count as u64 - 1) as usize
     }
@@ -43,7 +43,7 @@ impl Prng {
         choices[self.below(choices.len())].clone()
     }
 
-    /// `count` of the choices, or all if there are fewer, in a drawn order.
+    /// `count` random choices, or all if there are fewer, in random order.
     pub fn some_of<T: Clone>(&mut self, choices: &[T], count: usize) -> Vec<T> {
         let mut rest = choices.to_vec();
         let mut drawn = Vec::new();

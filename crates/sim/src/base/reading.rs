@@ -11,27 +11,28 @@ use std::sync::atomic::{AtomicU8, Ordering};
 
 use crate::base::release::{Behavior, Knob, Knobs};
 
-/// A set of one knob's values, with a bit for each.
+/// A set of one behavior's values, with a bit for each.
 type Values = u8;
 
-/// The knobs of a cluster. Its parts have clones, which share what has been read.
+/// The release behaviors of a cluster. Its parts have clones, which share the record of decisions.
 #[derive(Clone, Debug)]
 pub struct KnobReader {
     knobs: Knobs,
-    /// By knob, the values that would have decided something differently.
+    /// For each behavior, the values that would have decided something differently.
     differing: Arc<[AtomicU8]>,
 }
 
-/// All knobs with which a run would have gone the same way, but for words on the screen.
+/// All sets of behaviors with which a run would have gone the same way, except for displayed text.
 #[derive(Clone, Debug)]
 pub struct AlikeKnobs {
     differing: Vec<Values>,
 }
 
 impl AlikeKnobs {
-    pub fn contains(&self, knobs: &Knobs) -> bool {
-        let mut all = Knob::ALL.iter().zip(&self.differing);
-        all.all(|(knob, differing)| differing & (1 << knob.get(knobs)) == 0)
+    /// Whether a run with `behaviors` would have made the same decisions.
+    pub fn contains(&self, behaviors: &Knobs) -> bool {
+        let mut by_behavior = Knob::ALL.iter().zip(&self.differing);
+        by_behavior.all(|(behavior, differing)| differing & (1 << behavior.get(behaviors)) == 0)
     }
 }
 
@@ -61,27 +62,29 @@ impl KnobReader {
         result
     }
 
+    /// Whether the cluster's behavior has this value.
     pub(crate) fn is<B: Behavior>(&self, value: B) -> bool {
-        self.decide(|own: B| own == value)
+        self.decide(|actual: B| actual == value)
     }
 
-    /// The value itself, at a place where each value does something else.
+    /// The value itself, for a place where every value acts differently.
     pub(crate) fn read<B: Behavior>(&self) -> B {
-        self.decide(|own| own)
+        self.decide(|actual| actual)
     }
 
-    /// The knobs, for what is only shown: the course of a run must not depend on them.
+    /// The behaviors, for display only: the course of a run must not depend on this result.
     pub(crate) fn shown(&self) -> Knobs {
         self.knobs
     }
 
+    /// The behaviors that would have made the same decisions so far.
     pub fn alike(&self) -> AlikeKnobs {
         let differing = self.differing.iter().map(|values| values.load(Ordering::Relaxed));
         AlikeKnobs { differing: differing.collect() }
     }
 }
 
-/// The record of the reads is no part of a cluster's state.
+/// The record of decisions is not part of a cluster's state.
 impl PartialEq for KnobReader {
     fn eq(&self, other: &KnobReader) -> bool {
         self.knobs == other.knobs

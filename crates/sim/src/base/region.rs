@@ -5,6 +5,9 @@ use std::sync::Arc;
 
 use crate::base::ids::{PeerId, RegionId, StoreId, TableId};
 
+/// TiDB flips the sign bit of an encoded integer, so that negative numbers sort first.
+const SIGN_BIT: u64 = 1 << 63;
+
 /// A key as PD and TiKV compare it: memcomparable-encoded bytes. The empty key stands for minus
 /// infinity as a start and for plus infinity as an end, as in `metapb.Region`.
 #[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -19,9 +22,7 @@ impl Key {
     /// The first key of a table, indexes included: the encoded form of `t{table}`. Also the end of
     /// the table before it, where its TiFlash rule ends.
     pub fn table_prefix(table: TableId) -> Key {
-        let mut raw = vec![b't'];
-        raw.extend((table.0 ^ (1 << 63)).to_be_bytes());
-        Key::new(&memcomparable(&raw))
+        Key::new(&memcomparable(&raw_table_prefix(table)))
     }
 
     /// The first key of a table's rows: the encoded form of `t{table}_r`.
@@ -29,82 +30,94 @@ impl Key {
     /// TiDB writes a table id as a big-endian i64 with the sign bit flipped (`tablecodec`), and PD
     /// and TiKV see keys memcomparable-encoded in groups of eight bytes (`util/codec`).
     pub fn record_prefix(table: TableId) -> Key {
-        let mut raw = vec![b't'];
-        raw.extend((table.0 ^ (1 << 63)).to_be_bytes());
+        let mut raw = raw_table_prefix(table);
         raw.extend(b"_r");
         Key::new(&memcomparable(&raw))
     }
 
-    /// A key of a table's indexes, which lie before its rows: the encoded form of `t{table}_i{at}`.
-    pub fn index(table: TableId, at: u64) -> Key {
-        let mut raw = vec![b't'];
-        raw.extend((table.0 ^ (1 << 63)).to_be_bytes());
+    /// A key of a table's indexes, which lie before its rows: the encoded form of
+    /// `t{table}_i{suffix}`.
+    pub fn index(table: TableId, suffix: u64) -> Key {
+        let mut raw = raw_table_prefix(table);
         raw.extend(b"_i");
-        raw.extend(at.to_be_bytes());
+        raw.extend(suffix.to_be_bytes());
         Key::new(&memcomparable(&raw))
     }
 
     /// The key of row `row` of a table: the encoded form of `t{table}_r{row}`.
     pub fn record(table: TableId, row: u64) -> Key {
-        let mut raw = vec![b't'];
-        raw.extend((table.0 ^ (1 << 63)).to_be_bytes());
+        let mut raw = raw_table_prefix(table);
         raw.extend(b"_r");
-        raw.extend((row ^ (1 << 63)).to_be_bytes());
+        raw.extend((row ^ SIGN_BIT).to_be_bytes());
         Key::new(&memcomparable(&raw))
     }
 
     /// The table whose data this key belongs to, if it is a table key.
     pub fn table(&self) -> Option<TableId> {
-        let raw = self.0.get(..8)?;
-        let next = self.0.get(9..10)?;
-        if raw[0] != b't' {
+        // The first group holds `t` and seven bytes of the ID. The eighth byte follows the group's
+        // marker.
+        let first_group = self.0.get(..8)?;
+        let last_id_byte = *self.0.get(9)?;
+        if first_group[0] != b't' {
             return None;
         }
         let mut id = [0; 8];
-        id[..7].copy_from_slice(&raw[1..]);
-        id[7] = next[0];
-        Some(TableId(u64::from_be_bytes(id) ^ (1 << 63)))
+        id[..7].copy_from_slice(&first_group[1..]);
+        id[7] = last_id_byte;
+        Some(TableId(u64::from_be_bytes(id) ^ SIGN_BIT))
     }
 
-    /// The row of its table that this key is, if it is one; 0 for the first key of the rows.
+    /// The row ID, if this is the key of a row.
     fn row(&self) -> Option<u64> {
+        // Without the marker after every eight bytes, such a key is `t`, the table ID (8 bytes),
+        // `_r` and the row ID (8 bytes). Encoded, that takes three groups of nine bytes.
         let raw: Vec<u8> = self.0.chunks_exact(9).flat_map(|group| &group[..8]).copied().collect();
         let row = raw.get(11..19)?.try_into().expect("eight bytes");
-        match (raw[0], &raw[9..11], self.0.len()) {
-            (b't', b"_r", 27) => Some(u64::from_be_bytes(row) ^ (1 << 63)),
-            _ => None,
-        }
+        let is_row_key = raw[0] == b't' && &raw[9..11] == b"_r" && self.0.len() == 3 * 9;
+        is_row_key.then(|| u64::from_be_bytes(row) ^ SIGN_BIT)
     }
 
-    /// A key about halfway between `start` and `end`; `None` if no key lies between them. TiKV's
-    /// `split_check` looks at the data, which the simulation lacks. So if the range has no last
-    /// row, it is split a thousand rows after its first.
+    /// A split key about halfway between `start` and `end`; `None` if no key lies between them.
+    /// Prefers the key of a row, and falls back on the mean of the bytes.
     pub fn middle(start: &Key, end: &Key) -> Option<Key> {
-        let by_row = start.table().and_then(|table| {
-            let first_row = if *start == Key::record_prefix(table) { 0 } else { start.row()? };
-            let end_row = if end.table() == Some(table) { end.row() } else { None };
-            let row = match end_row {
-                Some(end_row) => first_row + end_row.checked_sub(first_row)? / 2,
-                None => first_row.checked_add(1_000)?,
-            };
-            Some(Key::record(table, row))
-        });
-        let is_inside = |key: &Key| start < key && (end.is_empty() || key < end);
-        by_row.filter(is_inside).or_else(|| Some(Key::half_way(start, end)).filter(is_inside))
+        let is_inside = |key: &Key| key > start && (end.is_empty() || key < end);
+        if let Some(row_key) = Key::middle_row(start, end)
+            && is_inside(&row_key)
+        {
+            return Some(row_key);
+        }
+        let midpoint = Key::half_way(start, end);
+        is_inside(&midpoint).then_some(midpoint)
+    }
+
+    /// The key of the middle row of a range that starts among a table's rows. TiKV's `split_check`
+    /// looks at the data, which the simulation lacks. So if the range has no last row, it is split
+    /// a thousand rows after its first.
+    fn middle_row(start: &Key, end: &Key) -> Option<Key> {
+        let table = start.table()?;
+        let first_row = if *start == Key::record_prefix(table) { 0 } else { start.row()? };
+        let end_row = if end.table() == Some(table) { end.row() } else { None };
+        let row = match end_row {
+            Some(end_row) => first_row + end_row.checked_sub(first_row)? / 2,
+            None => first_row.checked_add(1_000)?,
+        };
+        Some(Key::record(table, row))
     }
 
     /// The mean of two keys, read as binary fractions.
     fn half_way(start: &Key, end: &Key) -> Key {
         let length = start.0.len().max(end.0.len()) + 1;
-        let last = if end.is_empty() { 0xFF } else { 0 };
+        // An empty end key stands for infinity, which is 0xFF in every byte.
+        let end_padding = if end.is_empty() { 0xFF } else { 0 };
         let digit =
             |key: &Key, index: usize, padding: u8| u16::from(*key.0.get(index).unwrap_or(&padding));
+
         // Add the keys byte by byte with carry, then shift the sum right by one bit.
         let mut sum = vec![0; length + 1];
         for index in (0..length).rev() {
-            let both = digit(start, index, 0) + digit(end, index, last) + sum[index + 1];
-            sum[index + 1] = both & 0xFF;
-            sum[index] = both >> 8;
+            let column = digit(start, index, 0) + digit(end, index, end_padding) + sum[index + 1];
+            sum[index + 1] = column & 0xFF;
+            sum[index] = column >> 8;
         }
         let halves = (0..length).map(|index| (sum[index] & 1) << 7 | sum[index + 1] >> 1);
         Key::new(&halves.map(|byte| byte as u8).collect::<Vec<u8>>())
@@ -121,11 +134,12 @@ impl Key {
 
     /// Whether it begins with a complete memcomparable encoding. PD: `codec.DecodeBytes`.
     pub(crate) fn is_encoded(&self) -> bool {
-        let last = self.bytes().chunks_exact(9).find(|group| group[8] != 0xFF);
-        last.is_some_and(|group| {
-            let length = 8_usize.checked_sub(usize::from(0xFF - group[8]));
-            length.is_some_and(|length| group[length..8].iter().all(|padding| *padding == 0))
-        })
+        // The last group is the first with padding. Its marker is 0xFF minus the padding's length.
+        let mut groups = self.bytes().chunks_exact(9);
+        let Some(last_group) = groups.find(|group| group[8] != 0xFF) else { return false };
+        let padding_length = usize::from(0xFF - last_group[8]);
+        let Some(data_length) = 8_usize.checked_sub(padding_length) else { return false };
+        last_group[data_length..8].iter().all(|byte| *byte == 0)
     }
 }
 
@@ -140,6 +154,13 @@ impl fmt::Debug for Key {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "Key({self})")
     }
+}
+
+/// `t{table}`, before the memcomparable encoding.
+fn raw_table_prefix(table: TableId) -> Vec<u8> {
+    let mut raw = vec![b't'];
+    raw.extend((table.0 ^ SIGN_BIT).to_be_bytes());
+    raw
 }
 
 /// The memcomparable form of `raw`: groups of eight bytes, zero-padded, each followed by a marker
@@ -167,14 +188,14 @@ pub struct RegionEpoch {
 }
 
 impl RegionEpoch {
-    /// Whether something has happened to the region since that `other` knows of.
+    /// Whether `other` has seen a change of range or of members that this epoch has not.
     /// TiKV: `util.rs:is_epoch_stale`.
     pub fn is_stale_beside(self, other: RegionEpoch) -> bool {
         self.version < other.version || self.conf_ver < other.conf_ver
     }
 }
 
-/// What a peer counts for. kvproto: `metapb.PeerRole`.
+/// A peer's role in Raft. kvproto: `metapb.PeerRole`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum PeerRole {
     /// Votes and counts for commit.
@@ -230,7 +251,7 @@ pub struct Region {
     pub id: RegionId,
     /// First key; empty means unbounded.
     pub start: Key,
-    /// First key after it; empty means unbounded.
+    /// The exclusive end of the range; empty means unbounded.
     pub end: Key,
     /// Which version of membership and range this is.
     pub epoch: RegionEpoch,
@@ -253,10 +274,10 @@ impl Region {
         self.peers.iter().copied().find(|peer| peer.id == id)
     }
 
-    /// Whether it has indexes of a table, and none of its rows.
+    /// Whether the region has only index keys of a table, and none of its rows.
     pub fn has_only_indexes(&self) -> bool {
-        let rows = self.start.table().map(Key::record_prefix);
-        !self.end.is_empty() && rows.is_some_and(|rows| self.end <= rows)
+        let rows_start = self.start.table().map(Key::record_prefix);
+        !self.end.is_empty() && rows_start.is_some_and(|rows_start| self.end <= rows_start)
     }
 
     /// Whether the region is between the two halves of a joint configuration change.
@@ -281,8 +302,10 @@ impl Region {
     /// Whether both have their members on the same stores, in the same roles.
     /// TiKV: `util.rs:region_on_same_stores`.
     pub fn is_on_stores_of(&self, other: &Region) -> bool {
-        let matched = |peer: &Peer| other.peer_on(peer.store).is_some_and(|p| p.role == peer.role);
-        self.peers.len() == other.peers.len() && self.peers.iter().all(matched)
+        let has_counterpart = |peer: &Peer| {
+            other.peer_on(peer.store).is_some_and(|counterpart| counterpart.role == peer.role)
+        };
+        self.peers.len() == other.peers.len() && self.peers.iter().all(has_counterpart)
     }
 
     /// Whether `key` lies in the range.

@@ -10,15 +10,15 @@
 
 use std::fmt;
 
-/// The values of one knob.
+/// The enum of one behavior's values.
 pub trait Behavior: Copy + PartialEq + 'static {
     const KNOB: Knob;
-    /// Its values, oldest behaviour first.
+    /// Its values, oldest first.
     const ALL: &[Self];
 }
 
-/// Declares each behaviour once: its field in [`Knobs`], its enum, and the entry in [`Knob`] by
-/// which it is listed, read and turned without naming its type.
+/// Declares each behavior once: its field in [`ReleaseBehaviors`], its enum, and the variant of
+/// [`ReleaseBehavior`] by which it is listed, read and set without naming its type.
 macro_rules! knobs {
     ($(
         $(#[$field_doc:meta])*
@@ -54,20 +54,22 @@ macro_rules! knobs {
         impl Knob {
             pub const ALL: &[Knob] = &[$(Knob::$name),+];
 
+            /// The name of its field.
             pub fn field(self) -> &'static str {
                 match self { $(Knob::$name => stringify!($field),)+ }
             }
 
+            /// The number of its values.
             pub fn values(self) -> usize {
                 match self { $(Knob::$name => $name::ALL.len(),)+ }
             }
 
-            /// Which of its values `knobs` has, counted from the oldest behaviour.
+            /// The index of this behavior's value in `knobs`, counted from the oldest value.
             pub fn get(self, knobs: &Knobs) -> usize {
                 match self { $(Knob::$name => knobs.$field as usize,)+ }
             }
 
-            /// `knobs` with the value at `index` of this one; unchanged if there is no such value.
+            /// `knobs` with this behavior set to the value at `index`; unchanged if there is none.
             pub fn set(self, knobs: Knobs, index: usize) -> Knobs {
                 let mut new = knobs;
                 match self {
@@ -453,8 +455,7 @@ knobs! {
         /// Only in answer to a Region heartbeat. 5.3 to 5.4, and 6.1.4 to 6.1.7.
         WithHeartbeat,
         /// The same, but the operator times out after 10 s, and heartbeats are a minute apart.
-        /// 6.0 to
-        /// 6.1.3, and 6.2 (pd#5279).
+        /// 6.0 to 6.1.3, and 6.2 (pd#5279).
         TimesOut,
         /// Like any other operator. Up to 5.2, and from 6.3 (pd#5315).
         AtOnce,
@@ -567,7 +568,7 @@ impl PlanResend {
         }
     }
 
-    /// Whether it can be set with the command, and the paranoid check be turned off.
+    /// Whether the recovery command has `--plan-execution-timeout` and `--disable-paranoid-check`.
     pub fn has_options(self) -> bool {
         match self {
             PlanResend::After40s => false,
@@ -577,7 +578,7 @@ impl PlanResend {
 }
 
 impl RaftQueue {
-    /// The most messages that wait.
+    /// The maximum number of queued messages.
     pub fn capacity(self) -> usize {
         match self {
             RaftQueue::Holds4096 => 4096,
@@ -587,8 +588,8 @@ impl RaftQueue {
     }
 }
 
-/// Declares each release once: its name, the last patch release that behaves like it, and what it
-/// changes of the one before it.
+/// Declares each release once: its name, the last patch release that behaves like it, and the
+/// behaviors in which it differs from the release that it is `like`.
 macro_rules! releases {
     ($(
         $(#[$doc:meta])*
@@ -603,7 +604,7 @@ macro_rules! releases {
         }
 
         impl Release {
-            /// All of them, oldest first; what is in no release comes last.
+            /// All releases, oldest first; unreleased code comes last.
             pub const ALL: [Release; [$($name),+].len()] = [$(Release::$release),+];
 
             /// Its version number without a leading v.
@@ -713,7 +714,7 @@ releases! {
         recovery_timeout: RecoveryTimeout::Ignored,
         orphan_rules: OrphanRules::UnhealthyToo,
     }
-    /// It does again (pd#6108).
+    /// Recovery ends at its timeout again (pd#6108).
     V6_1_6: "6.1.6", like V6_1_4 {
         recovery_timeout: RecoveryTimeout::Kept,
     }
@@ -746,7 +747,7 @@ releases! {
         store_counting: StoreCounting::Continuous,
         old_tombstones: OldTombstones::Erased,
     }
-    /// Of two orphans an unhealthy one goes.
+    /// Of two orphans, an unhealthy one is removed.
     V6_5_1: "6.5.1", like V6_5_0 {
         orphan_rules: OrphanRules::UnhealthyToo,
     }
@@ -954,19 +955,19 @@ releases! {
     }
 }
 
-/// What is known of a release that is not in the table itself.
+/// How well a release of the table matches one that is not in the table itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Likeness {
-    /// It behaves like the one that stands for it.
+    /// Both behave the same.
     Same,
-    /// It is newer than the table: what changed in it is not known here.
+    /// The requested release is newer than the table, so its changes are unknown.
     Newer,
-    /// What changed in it is not recorded in the table; the closest release that is stands for it.
+    /// The table does not record the requested release's changes; the closest release substitutes.
     NotRecorded,
 }
 
-/// Releases for which another stands than the first of the line before: PD's recovery or its rule
-/// checker is closer to that one.
+/// Exceptions to the rule that a missing line is represented by the first release of the line
+/// before. Here PD's recovery or its rule checker is closer to another release.
 const STAND_INS: [(&str, Release, Likeness); 3] = [
     // The cure of tikv-9590 upgrades to it, and saved answers have that line as 5.4.3.
     ("5.0.0", Release::V5_4_3, Likeness::NotRecorded),
@@ -976,27 +977,26 @@ const STAND_INS: [(&str, Release, Likeness); 3] = [
 ];
 
 impl Release {
-    /// The release of this name, e.g. `8.5.2` or `v8.5.2`; or the one that stands for it.
+    /// The release of this name, e.g. `8.5.2` or `v8.5.2`, or its closest substitute.
     pub fn from_name(name: &str) -> Option<Release> {
         Release::closest(name).map(|(release, _)| release)
     }
 
-    /// The release that behaves most like these knobs; the newest of several.
-    pub fn like(knobs: &Knobs) -> Release {
-        let others = |release: &Release| {
-            let own = release.knobs();
-            Knob::ALL.iter().filter(|knob| knob.get(&own) != knob.get(knobs)).count()
+    /// The release that differs from `behaviors` in the fewest behaviors; the newest of several.
+    pub fn like(behaviors: &Knobs) -> Release {
+        let difference_count = |release: &Release| {
+            let in_release = release.knobs();
+            let differs = |behavior: &&Knob| behavior.get(&in_release) != behavior.get(behaviors);
+            Knob::ALL.iter().filter(differs).count()
         };
-        Release::ALL.into_iter().rev().min_by_key(others).expect("there are releases")
+        Release::ALL.into_iter().rev().min_by_key(difference_count).expect("there are releases")
     }
 
-    /// The release that stands for the one of this name, and how well. That is the newest of its
-    /// line that is not newer; for a line that is not in the table, the first of the line before.
-    /// Lines are never compared by number alone: 7.5.7 has fixes that 8.5.1 lacks. What follows the
-    /// number, as in `9.0.0-beta.3` or `7.5.6-hotfix`, counts as changes that are not recorded.
+    /// The release of the table that represents the one of this name, and how well it matches.
+    /// `None` if the name is no version, or one that is too old to simulate.
     pub fn closest(name: &str) -> Option<(Release, Likeness)> {
         let name = name.strip_prefix('v').unwrap_or(name);
-        // Links of earlier editions say so.
+        // Links from earlier editions use this name.
         let name = if name == "6.1.0-rc" { Release::Before6_1_0.name() } else { name };
         if let Some(exact) = Release::ALL.into_iter().find(|release| release.name() == name) {
             return Some((exact, Likeness::Same));
@@ -1006,38 +1006,59 @@ impl Release {
         {
             return Some((release, likeness));
         }
-        let (number, build) = split_build(name)?;
-        let wanted = Version::parse(number).filter(|wanted| Version::OLDEST <= *wanted)?;
-        let table = || {
-            // 5.0.0 has a fix that its release candidate lacks (tikv#9593).
-            let releases = Release::ALL.into_iter().filter(|known| *known != Release::V5_0_0Rc);
-            let number = |release: Release| split_build(release.name()).map(|(number, _)| number);
-            let version = move |release| Some((Version::parse(number(release)?)?, release));
-            releases.filter_map(version)
-        };
-        let older = || table().filter(move |(version, _)| *version <= wanted);
-        if let Some((_, release)) = older().rfind(|(known, _)| known.line == wanted.line) {
-            let is_known = Version::parse(release.last_patch()).is_some_and(|last| wanted <= last);
-            let likeness = match (is_known, build) {
-                (true, None) => Likeness::Same,
-                (true, Some(_)) => Likeness::NotRecorded,
-                (false, _) => Likeness::Newer,
-            };
-            return Some((release, likeness));
+
+        let (number, suffix) = split_build(name)?;
+        let wanted = Version::parse(number)?;
+        if wanted < Version::OLDEST {
+            return None;
         }
-        let is_newer = table().all(|(version, _)| version < wanted);
-        let likeness = if is_newer { Likeness::Newer } else { Likeness::NotRecorded };
-        match older().rfind(|(version, _)| version.patch == 0) {
-            Some((_, release)) => Some((release, likeness)),
-            // Of 5.x, the table has only the last releases of two lines.
-            None => {
-                let (_, next) = table().find(|(version, _)| wanted < *version)?;
-                Some((next, Likeness::NotRecorded))
-            }
-        }
+        Release::closest_in_line(wanted, suffix.is_some())
+            .or_else(|| Release::closest_in_other_line(wanted))
     }
 
-    /// Whether it lies between the lines with long-term support, among which 5.4 counts here.
+    /// The newest release of `wanted`'s line that is not newer than `wanted`. Lines are never
+    /// compared by number alone: 7.5.7 has fixes that 8.5.1 lacks. A suffix, as in `9.0.0-beta.3`
+    /// or `7.5.6-hotfix`, counts as changes that are not recorded.
+    fn closest_in_line(wanted: Version, has_suffix: bool) -> Option<(Release, Likeness)> {
+        let (_, release) = Release::numbered()
+            .rfind(|(version, _)| version.line == wanted.line && *version <= wanted)?;
+        let is_in_table = Version::parse(release.last_patch()).is_some_and(|last| wanted <= last);
+        let likeness = if !is_in_table {
+            Likeness::Newer
+        } else if has_suffix {
+            Likeness::NotRecorded
+        } else {
+            Likeness::Same
+        };
+        Some((release, likeness))
+    }
+
+    /// The substitute for a version that has none in its own line: the first release of the line
+    /// before.
+    fn closest_in_other_line(wanted: Version) -> Option<(Release, Likeness)> {
+        let first_of_previous_line =
+            Release::numbered().rfind(|(version, _)| version.patch == 0 && *version <= wanted);
+        if let Some((_, release)) = first_of_previous_line {
+            let is_newer = Release::numbered().all(|(version, _)| version < wanted);
+            return Some((release, if is_newer { Likeness::Newer } else { Likeness::NotRecorded }));
+        }
+
+        // Of 5.x, the table has only the last releases of two lines, so take the next newer one.
+        let (_, next) = Release::numbered().find(|(version, _)| *version > wanted)?;
+        Some((next, Likeness::NotRecorded))
+    }
+
+    /// The releases that can substitute for a version number, with their own numbers, oldest first.
+    fn numbered() -> impl DoubleEndedIterator<Item = (Version, Release)> {
+        // 5.0.0 has a fix that its release candidate lacks (tikv#9593).
+        let releases = Release::ALL.into_iter().filter(|release| *release != Release::V5_0_0Rc);
+        releases.filter_map(|release| {
+            let (number, _suffix) = split_build(release.name())?;
+            Some((Version::parse(number)?, release))
+        })
+    }
+
+    /// Whether the release lies between the lines with long-term support, which include 5.4 here.
     /// Nobody should upgrade to such a release for a fix.
     pub fn is_interim(self) -> bool {
         const LTS: [(u32, u32); 7] = [(5, 4), (6, 1), (6, 5), (7, 1), (7, 5), (8, 1), (8, 5)];
@@ -1057,13 +1078,13 @@ impl Release {
     }
 
     /// The newest release of its line with long-term support. Only such a release is advised: an
-    /// earlier one can have a change that was taken back, as 8.5.7 has (tikv#19980).
+    /// earlier one can have a change that was reverted, as 8.5.7 has (tikv#19980).
     pub fn newest_of_line(self) -> Option<Release> {
         let line = self.line()?;
         Release::ALL.into_iter().rfind(|other| other.line() == Some(line))
     }
 
-    /// The patch releases that behave so: `8.5.2–8.5.3`.
+    /// The range of patch releases that behave the same: `8.5.2–8.5.3`.
     pub fn range(self) -> String {
         match self.last_alike() {
             Some(last) => format!("{}–{last}", self.name()),
@@ -1072,11 +1093,13 @@ impl Release {
     }
 }
 
-/// The number of a release, and what follows it, such as `beta.1`.
+/// Splits a release's name into its number and its suffix, such as `beta.1`. `None` if the suffix
+/// is empty or has an invalid character.
 fn split_build(name: &str) -> Option<(&str, Option<&str>)> {
-    let Some((number, build)) = name.split_once('-') else { return Some((name, None)) };
-    let may_stand = |c: char| c.is_ascii_alphanumeric() || ".-_".contains(c);
-    (!build.is_empty() && build.chars().all(may_stand)).then_some((number, Some(build)))
+    let Some((number, suffix)) = name.split_once('-') else { return Some((name, None)) };
+    let is_allowed = |c: char| c.is_ascii_alphanumeric() || ".-_".contains(c);
+    let is_valid = !suffix.is_empty() && suffix.chars().all(is_allowed);
+    is_valid.then_some((number, Some(suffix)))
 }
 
 /// A version number, such as 8.5.2.
@@ -1091,12 +1114,15 @@ impl Version {
     /// Nothing older can be simulated: 4.0 has no loop that reconnects.
     const OLDEST: Version = Version { line: (5, 0), patch: 0 };
 
+    /// Parses exactly three numbers separated by dots.
     fn parse(text: &str) -> Option<Version> {
         let mut numbers = text.split('.').map(|part| {
             let is_number = part.bytes().all(|byte| byte.is_ascii_digit());
             if is_number { part.parse().ok() } else { None }
         });
-        let (major, minor, patch) = (numbers.next()??, numbers.next()??, numbers.next()??);
+        let major = numbers.next()??;
+        let minor = numbers.next()??;
+        let patch = numbers.next()??;
         numbers.next().is_none().then_some(Version { line: (major, minor), patch })
     }
 }

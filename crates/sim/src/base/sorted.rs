@@ -1,10 +1,10 @@
 //! Maps and sets that are vectors in the order of their keys. They have the methods of the standard
 //! library's `BTreeMap` and `BTreeSet` that are needed here.
 //!
-//! A B-tree brings several kilobytes of code along for each type of key and value. The page has
-//! more than a hundred such types, and downloads an eighth less with vectors. The maps here are
-//! small; the large ones, by region, are mostly filled in ascending order. Large values that come
-//! and go belong into a `Box`.
+//! A B-tree adds several kilobytes of code for each type of key and value. The page has more than a
+//! hundred such types, and its download is an eighth smaller with vectors. Most maps here are
+//! small; the large ones, by region, are mostly filled in ascending order. Large values that are
+//! often inserted and removed belong in a `Box`.
 
 use std::borrow::Borrow;
 use std::fmt;
@@ -88,12 +88,12 @@ impl<K, V> SortedMap<K, V> {
 }
 
 impl<K: Ord, V> SortedMap<K, V> {
-    /// The place of a key, or where it would be.
+    /// The index of a key, or as `Err` the index at which to insert it.
     fn find<Q: Ord + ?Sized>(&self, key: &Q) -> Result<usize, usize>
     where
         K: Borrow<Q>,
     {
-        self.entries.binary_search_by(|(here, _)| here.borrow().cmp(key))
+        self.entries.binary_search_by(|(existing, _)| existing.borrow().cmp(key))
     }
 
     pub fn get<Q: Ord + ?Sized>(&self, key: &Q) -> Option<&V>
@@ -127,7 +127,8 @@ impl<K: Ord, V> SortedMap<K, V> {
         }
     }
 
-    /// As [`find`](SortedMap::find), and quick where the key comes last, as when a map is filled.
+    /// Like [`find`](SortedMap::find), with a fast path for a key after all others, as when a map
+    /// is filled.
     fn place(&self, key: &K) -> Result<usize, usize> {
         match self.entries.last() {
             Some((last, _)) if key <= last => self.find(key),
@@ -235,9 +236,9 @@ impl<T> SortedSet<T> {
         self.items.last()
     }
 
-    /// Removes the smallest items, at most so many.
-    pub fn take_first(&mut self, most: usize) -> SortedSet<T> {
-        let count = most.min(self.items.len());
+    /// Removes and returns the `limit` smallest items, or all if there are fewer.
+    pub fn take_first(&mut self, limit: usize) -> SortedSet<T> {
+        let count = limit.min(self.items.len());
         SortedSet { items: self.items.drain(..count).collect() }
     }
 
@@ -273,8 +274,9 @@ impl<T: Ord> SortedSet<T> {
         within(&self.items, |item| item.borrow(), &range).iter()
     }
 
-    /// Adds an item; whether it was not there before.
+    /// Adds an item. Returns whether it is new.
     pub fn insert(&mut self, item: T) -> bool {
+        // An item after all others, as when a set is filled in order, needs no search.
         let position = match self.items.last() {
             Some(last) if item <= *last => self.items.binary_search(&item),
             _ => Err(self.items.len()),
@@ -285,7 +287,7 @@ impl<T: Ord> SortedSet<T> {
         position.is_err()
     }
 
-    /// Removes an item; whether it was there.
+    /// Removes an item. Returns whether it was present.
     pub fn remove<Q: Ord + ?Sized>(&mut self, item: &Q) -> bool
     where
         T: Borrow<Q>,
@@ -313,7 +315,7 @@ pub struct IterMut<'a, K, V>(slice::IterMut<'a, (K, V)>);
 #[derive(Debug)]
 pub struct Values<'a, K, V>(slice::Iter<'a, (K, V)>);
 
-/// An iterator over a slice's, with what it makes of each entry.
+/// Implements the iterator traits for a wrapper of a slice's iterator, mapping each entry.
 macro_rules! entries {
     ($name:ident, $item:ty, |$key:ident, $value:ident| $made:expr) => {
         impl<'a, K, V> Iterator for $name<'a, K, V> {

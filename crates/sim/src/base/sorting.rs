@@ -1,6 +1,6 @@
 //! Stable sorts that share their code.
 //!
-//! The standard library's sorts bring five kilobytes along for each type of item and each closure,
+//! The standard library's sorts add five kilobytes of code for each type of item and each closure,
 //! and the page would have a hundred of them. These all go through one sort of indices.
 
 use std::cmp::Ordering;
@@ -48,9 +48,11 @@ fn swaps(length: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize
     if (1..length).all(|index| compare(index - 1, index).is_le()) {
         return Vec::new();
     }
+
     let mut source = Vec::from_iter(0..length);
     source.sort_by(|a, b| compare(*a, *b));
-    // An item from an earlier place has been swapped away by then, perhaps several times.
+    // `source[position]` is now the original index of the item that belongs there. If that index is
+    // lower, earlier swaps have moved the item, perhaps several times: follow them.
     for position in 0..length {
         let mut other = source[position];
         while other < position {

@@ -23,7 +23,7 @@ impl Engine {
     }
 }
 
-/// What a store tells PD of itself when it registers. kvproto: `metapb.Store`.
+/// A store's description of itself when it registers with PD. kvproto: `metapb.Store`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StoreMeta {
     pub id: StoreId,
@@ -35,7 +35,7 @@ pub struct StoreMeta {
 }
 
 impl StoreMeta {
-    /// The address of a store that is given none: unlike any other, and easy to tell.
+    /// The address of a store that is given none. It is unique, and shows engine and ID.
     pub fn usual_address(id: StoreId, engine: Engine) -> String {
         match engine {
             Engine::TiKv => format!("tikv-{id}:20160"),
@@ -43,16 +43,17 @@ impl StoreMeta {
         }
     }
 
-    /// The address that other stores send Raft messages to, and that is in their logs. That of
-    /// TiFlash is at another port, 20170 unless it is configured.
+    /// The address that other stores send Raft messages to, and that appears in their logs. For
+    /// TiFlash it has another port, 20170 by default.
     /// TiKV: `pd_client/src/lib.rs:take_peer_address`.
     pub fn peer_address(&self) -> Cow<'_, str> {
         let host_and_port = self.address.rsplit_once(':');
         match (self.engine, host_and_port) {
             (Engine::TiFlash, Some((host, port))) => {
-                // Of several on one machine each has ports of its own.
-                let nth = port.parse::<u16>().ok().and_then(|port| port.checked_sub(TIFLASH_PORT));
-                let port = nth.and_then(|nth| TIFLASH_PEER_PORT.checked_add(nth));
+                // Several TiFlash stores on one machine shift all their ports by the same offset.
+                let offset =
+                    port.parse::<u16>().ok().and_then(|port| port.checked_sub(TIFLASH_PORT));
+                let port = offset.and_then(|offset| TIFLASH_PEER_PORT.checked_add(offset));
                 Cow::Owned(format!("{host}:{}", port.unwrap_or(TIFLASH_PEER_PORT)))
             }
             (Engine::TiFlash, None) | (Engine::TiKv, _) => Cow::Borrowed(&self.address),
@@ -69,26 +70,28 @@ impl StoreMeta {
             return "tiflash";
         }
         let mut labels = self.labels.iter();
-        let found = labels.find(|(label, _)| label.eq_ignore_ascii_case(key));
-        found.map_or("", |(_, value)| value)
+        let matching = labels.find(|(label, _)| label.eq_ignore_ascii_case(key));
+        matching.map_or("", |(_, value)| value)
     }
 
-    /// How far apart two stores are: a hundred times more for each location label before the last
-    /// by which they first differ, 0 for the same place. Where one has no such label, the next
-    /// decides. Only the last eight labels weigh more than those after them.
+    /// How far apart two stores are, by the first location label in which they differ: 1 for the
+    /// last label, a hundred times more for each one before it, and 0 if none differs. A label that
+    /// either store lacks is skipped.
     /// PD: `CompareLocation`, `DistinctScore`.
     pub fn distance(&self, other: &StoreMeta, location_labels: &[String]) -> u64 {
         let differs = |key: &String| {
-            let (here, there) = (self.label(key), other.label(key));
-            !here.is_empty() && !there.is_empty() && !here.eq_ignore_ascii_case(there)
+            let value = self.label(key);
+            let other_value = other.label(key);
+            !value.is_empty() && !other_value.is_empty() && !value.eq_ignore_ascii_case(other_value)
         };
-        let first = location_labels.iter().position(differs);
-        let below = |at: usize| (location_labels.len() - at - 1).min(7) as u32;
-        first.map_or(0, |at| 100_u64.pow(below(at)))
+        let Some(index) = location_labels.iter().position(differs) else { return 0 };
+        // The weight stops growing at the eighth label from the end.
+        let labels_after = (location_labels.len() - index - 1).min(7);
+        100_u64.pow(labels_after as u32)
     }
 }
 
-/// TiFlash's `flash.service_addr` and `flash.proxy.addr` listen here unless told otherwise.
+/// The default ports of TiFlash's `flash.service_addr` and `flash.proxy.addr`.
 pub(crate) const TIFLASH_PORT: u16 = 3930;
 const TIFLASH_PEER_PORT: u16 = 20170;
 
@@ -159,6 +162,6 @@ impl StoreStatus {
 pub const DISCONNECTED_AFTER: u64 = 20 * crate::base::ids::SECOND;
 /// The score from which a store is slow. PD: `store.go:slowStoreThreshold`.
 pub(crate) const SLOW_SCORE: u64 = 80;
-/// Milliseconds of silence after which PD calls an Up store Down and repairs around it, where
-/// nothing else was set. PD: `max-store-down-time`.
+/// The default milliseconds of silence after which PD calls an Up store Down and replaces its
+/// replicas. PD: `max-store-down-time`.
 pub const DOWN_AFTER: u64 = 30 * crate::base::ids::MINUTE;

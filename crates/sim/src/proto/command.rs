@@ -1,4 +1,5 @@
-//! What people ask of a cluster. Why they may be refused is in [`crate::proto::refusal`].
+//! The commands that change a cluster: faults, client load, SQL, pd-ctl, TiUP and tikv-ctl.
+//! [`crate::proto::refusal`] has the reasons for which a command may be refused.
 //!
 //! The text form of a command (what an operator types) belongs to the crate `commands`.
 
@@ -24,13 +25,13 @@ pub enum Command {
     /// `stop store …`: ends the processes. Memory is lost, disks stay; PD learns of it by missed
     /// heartbeats.
     StopStores(Vec<StoreId>),
-    /// `start store …`: starts stopped processes on what their disks hold, with empty caches and
-    /// blacklists.
+    /// `start store …`: starts stopped processes from the data on their disks, with empty caches
+    /// and blacklists.
     StartStores(Vec<StoreId>),
-    /// `add store …`: new machines; their processes register with PD and start. Several are of one
-    /// engine, have the same labels, and their [`StoreMeta::usual_address`].
+    /// `add store …`: new machines; their processes register with PD and start. Stores that are
+    /// added together share engine and labels, and have their [`StoreMeta::default_address`].
     AddStores(Vec<StoreMeta>),
-    /// What is done to the machines that stores run on, short of stopping them.
+    /// An action on the machines that stores run on, other than stopping them.
     Machine(MachineCommand),
     /// `lose disk of …`: a stopped store's disk is gone, with every peer on it.
     LoseDisk(StoreId),
@@ -40,39 +41,39 @@ pub enum Command {
     /// `delay A,… B,… 2s` or `delay A,… <-> B,… 2s`: messages on the links take this much longer.
     Delay {
         links: Links,
-        /// Milliseconds added to the link's own latency; 0 takes the delay away.
+        /// Milliseconds added to the link's own latency; 0 removes the delay.
         by_ms: u64,
     },
-    /// `drop 10% MsgAppend region 7 A,… B,…`, `duplicate …`, `reorder …`: something becomes of so
-    /// many in a hundred messages on the links, of one kind and region or of all.
+    /// `drop 10% MsgAppend region 7 A,… B,…`, `duplicate …`, `reorder …`: affects a percentage of
+    /// the messages on the links, optionally only those of one kind or region.
     SetMessageFaults {
-        /// Which links; none is PD's.
+        /// The affected links. They must be between stores, not to PD.
         links: Links,
         message_faults: MessageFaults,
-        /// In a hundred; 0 takes these message faults away.
+        /// The share of affected messages; 0 removes these message faults.
         percent: u64,
     },
-    /// `heal` or `heal A,… B,…`: takes every fault away, or those on some links.
+    /// `heal` or `heal A,… B,…`: removes every fault, or the faults on some links.
     Heal(Option<Links>),
     /// `load TABLE 1/s` or `load off`: clients write to every region of the tables, at the leader.
     SetLoad {
         /// Names of the tables; empty means all.
         tables: Vec<String>,
-        /// Writes a minute and region; 0 stops the load on these tables.
+        /// Writes per minute and region; 0 stops the load on these tables.
         writes_per_minute: u64,
     },
     /// `read TABLE 1/s` or `read off`: clients read from every region of the tables, at the leader.
     SetReads {
         /// Names of the tables; empty means all.
         tables: Vec<String>,
-        /// Reads a minute and region; 0 stops them on these tables.
+        /// Reads per minute and region; 0 stops the reads on these tables.
         reads_per_minute: u64,
     },
     /// `query TABLE 1/s` or `query off`: queries over whole tables that only TiFlash may answer.
     SetQueries {
         /// Names of the tables; empty means all.
         tables: Vec<String>,
-        /// Queries a minute and table; 0 stops them on these tables.
+        /// Queries per minute and table; 0 stops the queries on these tables.
         queries_per_minute: u64,
     },
     /// `ALTER TABLE t SET TIFLASH REPLICA n`: writes, changes or deletes the table's rule.
@@ -82,18 +83,18 @@ pub enum Command {
         /// Replicas wanted; 0 deletes the rule.
         count: u64,
     },
-    /// Tables come, go and are split.
+    /// A SQL statement on tables, databases or placement policies.
     Table(TableCommand),
-    /// What is asked of PD, or done to it.
+    /// A request to PD, or an action on PD's processes and disks.
     Pd(PdCommand),
     /// `tiup cluster …`.
     Tiup(TiupCommand),
     /// A file is written, or read by one of the commands above.
     File(FileCommand),
-    /// Every process behaves like another release from now on, or in one respect. It stands for an
-    /// upgrade, but nothing restarts. Nobody can type it.
+    /// Changes the release behaviors of every process from now on. It stands for an upgrade, but
+    /// nothing restarts. It has no text form.
     SetKnobs(Knobs),
-    /// `tikv-test …`: what no operator can do, but TiKV's own tests do.
+    /// `tikv-test …`: an action of TiKV's own tests, which is not available to operators.
     TikvTest(TikvTest),
 }
 
@@ -103,7 +104,7 @@ impl From<TableCommand> for Command {
     }
 }
 
-/// What TiDB is asked to do with a table, `db.name`, by its statements of the same name.
+/// A SQL statement for TiDB. Tables are named `db.name`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TableCommand {
     /// `USE db`: later statements may leave this database out.
@@ -113,33 +114,33 @@ pub enum TableCommand {
     /// `DROP TABLE t`: TiDB forgets it at once; its keys and its TiFlash rule go with the garbage
     /// collection, ten minutes later at the earliest.
     Drop { table: String, if_exists: bool },
-    /// `CREATE DATABASE db`: tables can be made in it.
+    /// `CREATE DATABASE db`.
     CreateDatabase { name: String, if_not_exists: bool },
     /// `CREATE PLACEMENT POLICY p …`.
     CreatePolicy {
         policy: PlacementPolicy,
-        /// `IF NOT EXISTS`: one of its name stays as it is.
+        /// `IF NOT EXISTS`: an existing policy of this name stays unchanged.
         if_not_exists: bool,
     },
-    /// `ALTER PLACEMENT POLICY p …`: the replicas of the tables that have it move.
+    /// `ALTER PLACEMENT POLICY p …`: the replicas of the tables that use the policy move.
     AlterPolicy { policy: PlacementPolicy, if_exists: bool },
-    /// `DROP PLACEMENT POLICY p`, which no table may have.
+    /// `DROP PLACEMENT POLICY p`: refused while a table uses the policy.
     DropPolicy { name: String, if_exists: bool },
     /// `ALTER TABLE t PLACEMENT POLICY = p`.
     Place {
         table: String,
-        /// The policy it gets; `None` for `DEFAULT`.
+        /// The table's new policy; `None` for `DEFAULT`.
         policy: Option<String>,
     },
     /// `SPLIT TABLE t …`: its regions are split.
     Split { table: String, at: SplitPoints },
 }
 
-/// Before which rows a table is split.
+/// The rows before which a table is split.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SplitPoints {
-    /// `BETWEEN (lower) AND (upper) REGIONS n`: so that the rows from `lower` to `upper` are in so
-    /// many regions of the same width.
+    /// `BETWEEN (lower) AND (upper) REGIONS n`: divides the rows from `lower` to `upper` into
+    /// `regions` regions of the same width.
     Between {
         lower: i64,
         /// The row after the last.
@@ -156,7 +157,7 @@ impl From<PdCommand> for Command {
     }
 }
 
-/// What an operator does to a store.
+/// The two kinds of store limit: on adding peers to a store, and on removing peers from it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Load {
     Add,
@@ -175,11 +176,12 @@ impl Load {
     }
 }
 
+/// A request to PD, or an action on PD's processes and disks.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PdCommand {
-    /// `stop pd`: ends all of PD's processes. Nobody gets an answer from PD until they start again.
+    /// `stop pd`: ends all of PD's processes. PD answers no request until they start again.
     StopPd,
-    /// `start pd`: starts every member that is stopped, on what its disk holds.
+    /// `start pd`: starts every stopped member from the data on its disk.
     StartPd,
     /// `stop pd 1,2`: kills the processes of these members.
     StopMembers(Vec<PdMemberId>),
@@ -190,27 +192,28 @@ pub enum PdCommand {
     DeleteMember(MemberKey),
     /// `pd-server --force-new-cluster`: starts one member of a stopped PD, with its disk, alone.
     ForceNewPdCluster,
-    /// `lose pd leader`: the leader fails to renew its lease, and another member leads once that is
-    /// over. No process ends.
+    /// `lose pd leader`: the leader fails to renew its lease, and another member leads once the
+    /// lease has expired. No process ends.
     LosePdLeader,
-    /// `lose pd disks`: a stopped PD's disks are gone, all of them.
+    /// `lose pd disks`: a stopped PD loses the disks of all its members.
     LosePdDisks,
     /// `pd-recover --cluster-id … --alloc-id …`: gives a new PD the identity of the old one, and
-    /// nothing else. It shows when PD is started again.
+    /// nothing else. It takes effect when PD is started again.
     RebuildPd {
-        /// The cluster's, which its stores hold.
+        /// The cluster ID that the stores have on their disks.
         cluster_id: u64,
         /// No id up to this one is handed out again.
         alloc_id: u64,
     },
-    /// `pd-ctl member leader resign`: the leader hands over.
+    /// `pd-ctl member leader resign`: the leader hands over to another member.
     ResignPdLeader,
-    /// `pd-recover --from-old-member`: takes the records of stores off PD's disk and leaves a
-    /// hundred million ids out. It shows when PD is started again.
+    /// `pd-recover --from-old-member`: deletes the store records from PD's disk and skips a hundred
+    /// million IDs. It takes effect when PD is started again.
     RecoverPd,
-    /// `pd-ctl unsafe remove-failed-stores …`: buries the stores and starts unsafe recovery.
+    /// `pd-ctl unsafe remove-failed-stores …`: marks the stores as Tombstone and starts unsafe
+    /// recovery.
     RemoveFailedStores {
-        /// The stores given up; empty only with `auto_detect`.
+        /// The failed stores; empty only with `auto_detect`.
         stores: Vec<StoreId>,
         /// Any peer on a store that PD does not count as alive counts as failed.
         auto_detect: bool,
@@ -226,18 +229,19 @@ pub enum PdCommand {
     RemoveTombstone,
     /// `pd-ctl store delete N`: the store becomes Offline and is drained.
     DeleteStore(StoreId),
-    /// `curl -X DELETE …/pd/api/v1/store/N?force`: the store's machine is no more. It is drained
-    /// even if too few are left, cannot be called back, and its address is free.
+    /// `curl -X DELETE …/pd/api/v1/store/N?force`: declares the store physically destroyed. It is
+    /// drained even if too few stores remain, cannot become Up again, and its address is free.
     DestroyStore(StoreId),
-    /// `curl -X DELETE …/pd/api/v1/admin/storage/region/R`: PD forgets a region of its cache, and
-    /// deletes it from its storage.
+    /// `curl -X DELETE …/pd/api/v1/admin/storage/region/R`: deletes a region from PD's cache and
+    /// from PD's storage.
     DeleteRegionStorage(RegionId),
     /// `curl -X DELETE …/pd/api/v1/admin/cache/region/R`: PD forgets a region until its next
     /// heartbeat, or until PD starts again and reads its storage.
     DeleteRegionCache(RegionId),
     /// `pd-ctl store cancel-delete N`: an Offline store is Up again.
     CancelDeleteStore(StoreId),
-    /// `curl -X POST …/pd/api/v1/store/N/state?state=Up`: the same, also before 6.1.
+    /// `curl -X POST …/pd/api/v1/store/N/state?state=Up`: like `cancel-delete`, but also available
+    /// before 6.1.
     UpStore(StoreId),
     /// `pd-ctl store label N …`: changes PD's record, not the configuration of the store.
     SetStoreLabels { store: StoreId, change: LabelChange },
@@ -253,28 +257,28 @@ pub enum PdCommand {
     Rules(RuleChange),
     /// `pd-ctl config set max-replicas N`: changes the count of the default placement rule.
     SetMaxReplicas(u64),
-    /// `pd-ctl config set location-labels zone,host`: by which labels the replicas of a region are
-    /// to be apart, the most important first.
+    /// `pd-ctl config set location-labels zone,host`: the labels in which the stores of a region's
+    /// replicas should differ, the most important first.
     SetLocationLabels(Vec<String>),
-    /// `pd-ctl config set isolation-level zone`: a replica is rather missing than beside another in
-    /// the same zone; empty takes that back.
+    /// `pd-ctl config set isolation-level zone`: PD leaves a replica missing rather than put two in
+    /// the same zone. An empty level removes the restriction.
     SetIsolationLevel(String),
     /// `pd-ctl config set replication-mode …`: DR Auto-Sync, and its options.
     SetReplication(ReplicationOption),
-    /// `pd-ctl config set halt-scheduling true|false`: PD checks and balances nothing of its own
-    /// accord; operators that run already, or are asked for, go on.
+    /// `pd-ctl config set halt-scheduling true|false`: stops PD's checkers and schedulers. Running
+    /// operators and manually added ones continue.
     SetHaltScheduling(Halt),
     /// `pd-ctl config set …`, for the other settings.
     Set(Setting),
     /// `pd-ctl store limit STORE|all N [add-peer|remove-peer]`: how fast PD moves peers.
     SetStoreLimit {
-        /// Whose; all stores where none is named.
+        /// The store to limit; `None` for all stores.
         store: Option<StoreId>,
         /// Only the stores with all of these labels.
         labels: Vec<(String, String)>,
-        /// Peers a minute.
+        /// Peers per minute.
         per_minute: u64,
-        /// Of which kind; both where none is named.
+        /// The kind of limit; `None` for both kinds.
         load: Option<Load>,
     },
     /// `pd-ctl scheduler add …`.
@@ -286,19 +290,19 @@ pub enum PdCommand {
     /// `pd-ctl scheduler pause NAME SECONDS`, `pd-ctl scheduler resume NAME`.
     PauseScheduler {
         kind: SchedulerKind,
-        /// For how long; 0 resumes it.
+        /// The length of the pause; 0 resumes the scheduler.
         seconds: u64,
     },
     /// `pd-ctl scheduler config evict-leader-scheduler set batch N`.
     SetEvictBatch(u64),
-    /// `pd-ctl operator add …`, where all that follows is ids.
+    /// `pd-ctl operator add …`, for the operators whose arguments are all IDs.
     AddOperator(AddOperator),
     /// `pd-ctl operator add split-region R --policy=usekey --keys=HEX,…`.
     SplitRegion {
         region: RegionId,
         /// How its leader finds where to split.
         policy: SplitPolicy,
-        /// Where, with [`SplitPolicy::UseKey`].
+        /// The split keys, for [`SplitPolicy::UseKey`].
         keys: Vec<Key>,
     },
     /// `pd-ctl operator add transfer-region R S…`: always refused, since placement rules are on.
@@ -307,7 +311,7 @@ pub enum PdCommand {
     RemoveOperator(RegionId),
 }
 
-/// An operator that is asked for by ids alone. PD: `server/handler.go`, `Add…Operator`.
+/// A manual operator whose arguments are all IDs. PD: `server/handler.go`, `Add…Operator`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AddOperator {
     /// `remove-peer R S`.
@@ -341,28 +345,27 @@ impl From<AddOperator> for Command {
     }
 }
 
-/// What moves leaders without a region's being in need of it.
+/// A scheduler of PD. Unlike a checker, it moves leaders or peers of healthy regions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Scheduler {
-    /// `balance-leader-scheduler`: stores lead about as many regions as others. It runs from the
-    /// beginning.
+    /// `balance-leader-scheduler`: evens out the number of leaders per store. On by default.
     BalanceLeader,
-    /// `balance-region-scheduler`: stores hold about as much as others. It runs from the beginning.
+    /// `balance-region-scheduler`: evens out the amount of data per store. On by default.
     BalanceRegion,
-    /// `evict-leader-scheduler`: the store is to lead nothing.
+    /// `evict-leader-scheduler`: moves all leaders off the store.
     EvictLeader(StoreId),
 }
 
-/// Whether PD acts of its own accord.
+/// The value of PD's `halt-scheduling` setting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Halt {
-    /// It does not: `halt-scheduling` is true.
+    /// PD's checkers and schedulers create no operators.
     Halted,
-    /// It does.
+    /// PD schedules normally.
     Active,
 }
 
-/// What TiKV's own tests do to a cluster, with a PD of their own that carries out their steps.
+/// An action of TiKV's own tests, which drive a cluster through a mock PD.
 /// TiKV: `components/test_raftstore`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TikvTest {
@@ -378,38 +381,37 @@ pub enum TikvTest {
         /// One change is simple, several enter a joint configuration, none leaves it.
         changes: Vec<PeerChange>,
     },
-    /// `tikv-test exit-force-leader R N`: the store's peer of the region has to end its force
-    /// leader, or its way there. Without one nothing happens. TiKV: `cluster.rs:exit_force_leader`.
+    /// `tikv-test exit-force-leader R N`: the store's peer leaves force leader, or stops entering
+    /// it. Has no effect on a peer in neither state. TiKV: `cluster.rs:exit_force_leader`.
     ExitForceLeader { region: RegionId, store: StoreId },
     /// `tikv-test put R`, `tikv-test get R`, `tikv-test read-index R`: one request to the region's
-    /// leader. What TiKV would answer with an error is refused. TiKV: `call_command_on_leader`.
+    /// leader. Refused where TiKV would answer with an error. TiKV: `call_command_on_leader`.
     Request { region: RegionId, request: ClientRequest },
-    /// `tikv-test compact-log R`: the region's peers drop all they have applied from their logs,
-    /// whoever lacks it. TiKV's tests set `raft-log-gc-count-limit` to 8.
+    /// `tikv-test compact-log R`: the region's peers drop all applied entries from their logs, even
+    /// if a follower still needs them. TiKV's tests set `raft-log-gc-count-limit` to 8.
     CompactLog(RegionId),
 }
 
-/// What a client asks of a region. kvproto: `raft_cmdpb.CmdType`.
+/// A client's request to a region. kvproto: `raft_cmdpb.CmdType`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ClientRequest {
     /// A write, which is an entry of the region's log.
     Put,
     Get,
-    /// The index up to which a read has to wait.
+    /// Asks for the log index that must be applied before a read.
     ReadIndex,
 }
 
 /// How a leader finds where to split its region. kvproto: `pdpb.CheckPolicy`.
 ///
-/// The model keeps no data: by scanning or by what is known of its files, a leader finds the
-/// middle of the range.
+/// The model keeps no data, so both `Scan` and `Approximate` find the middle of the key range.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum SplitPolicy {
     /// By scanning the data.
     Scan,
-    /// By what it knows of its files.
+    /// By estimating from the metadata of its files.
     Approximate,
-    /// Where it is told.
+    /// At the keys given in the request.
     UseKey,
 }
 
@@ -435,30 +437,32 @@ pub struct RecoveryOptions {
     pub disable_paranoid_check: bool,
 }
 
+/// An action on the machines that stores run on: faults of processes, disks and clocks, and
+/// `tikv-ctl` on a stopped store's data.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MachineCommand {
     /// Stops the processes and starts them again at once, with empty caches.
     Restart(Vec<StoreId>),
-    /// `pause store …`: the processes stall, as after SIGSTOP. Nothing happens there; what arrives
-    /// waits at the door.
+    /// `pause store …`: the processes stall, as after SIGSTOP. Incoming messages are queued until
+    /// they resume.
     Pause(Vec<StoreId>),
-    /// `resume store …`: stalled processes go on, late.
+    /// `resume store …`: stalled processes continue.
     Resume(Vec<StoreId>),
-    /// `pause apply of …`: the store applies nothing of what is committed, but takes part in Raft.
+    /// `pause apply of …`: the store stops applying committed entries, but takes part in Raft.
     PauseApply(StoreId),
-    /// `resume apply of …`: it applies what has waited.
+    /// `resume apply of …`: the store applies the entries that were committed meanwhile.
     ResumeApply(StoreId),
-    /// `slow disk of … by 200ms`: what a peer says after a write to its log, and what it applies,
-    /// comes this much later.
+    /// `slow disk of … by 200ms`: delays applying, and the messages that a peer sends after a write
+    /// to its log.
     SlowDisk {
         store: StoreId,
         /// Milliseconds; 0 makes it fast again.
         by_ms: u64,
     },
-    /// `fill disk of … to 85%`: other files take up space until so much of the disk is used.
+    /// `fill disk of … to 85%`: other files take up space until this share of the disk is used.
     FillDisk {
         store: StoreId,
-        /// Of its capacity; 0 deletes the files.
+        /// The share of the disk's capacity; 0 deletes the files.
         percent: u64,
     },
     /// `resize disk of … to 500GiB`: the disk gets another capacity.
@@ -473,7 +477,7 @@ pub enum MachineCommand {
     /// `skew clock of … by 30s`: the store's wall clock is off.
     SkewClock {
         store: StoreId,
-        /// Milliseconds it is ahead; below zero it is behind.
+        /// Milliseconds that the clock is ahead; negative if it is behind.
         by_ms: i64,
     },
     /// `tikv-ctl --data-dir … unsafe-recover remove-fail-stores …`.
@@ -494,13 +498,13 @@ pub enum MachineCommand {
     },
 }
 
-/// `tikv-ctl unsafe-recover remove-fail-stores`: peers on a stopped store take members on failed
-/// stores for gone.
+/// `tikv-ctl unsafe-recover remove-fail-stores`: the peers on a stopped store drop the members on
+/// failed stores from their regions.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RemoveFailStores {
     pub store: StoreId,
     pub failed: Vec<StoreId>,
-    /// The regions; none for all.
+    /// The regions to change; empty means all.
     pub regions: Vec<RegionId>,
     /// `--promote-learner`: a learner that is left alone becomes a voter.
     pub promote_learner: bool,

@@ -1,4 +1,4 @@
-//! Why PD refuses a change of its configuration, in PD's words where it has some.
+//! Why PD refuses a change of its configuration. The texts are PD's own, where it has one.
 
 use std::fmt;
 
@@ -13,13 +13,13 @@ pub enum ConfigFault {
     RatioOutOfRange(&'static str),
     /// `low-space-ratio` is not above `high-space-ratio`.
     RatioOrder,
-    /// Labels for a store that PD has no record of.
+    /// Labels were set for a store that PD has no record of.
     InvalidStore(StoreId),
-    /// A state for a store that PD has no record of.
+    /// A state was set for a store that PD has no record of.
     StoreNotFound(StoreId),
     /// A Tombstone store cannot be Up again.
     StoreRemoved(StoreId),
-    /// Neither can one that was deleted with `force`.
+    /// A store that was deleted with `force` cannot be Up again.
     StoreDestroyed(StoreId),
     LabelKey(String),
     LabelValue(String),
@@ -32,7 +32,7 @@ pub enum ConfigFault {
     SchedulerNotFound,
     /// The `batch` of evict-leader is not between 1 and 10.
     EvictBatch,
-    /// One rule is wrong by itself.
+    /// A single rule is invalid, for this reason.
     RuleContent(String),
     /// The rules together leave some keys without a possible leader, or with two.
     RuleList(String),
@@ -49,13 +49,13 @@ pub enum ConfigFault {
         /// The first release that has it.
         since: &'static str,
     },
-    /// PD accepts this, but the simulation does not follow what comes of it.
+    /// The real PD accepts the change, but the simulation does not model its effects.
     NotSimulated(Unsupported),
     /// More than [`MAX_CUSTOM_RULES`].
     TooManyRules,
 }
 
-/// A change that the simulation does not follow.
+/// A change that the simulation does not model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unsupported {
     /// More members of PD than the simulation has names for.
@@ -100,8 +100,8 @@ impl ConfigFault {
 }
 
 impl From<ConfigFault> for Refusal {
-    fn from(fault: ConfigFault) -> Refusal {
-        Refusal::Config(fault)
+    fn from(error: ConfigFault) -> Refusal {
+        Refusal::Config(error)
     }
 }
 
@@ -142,11 +142,11 @@ impl fmt::Display for ConfigFault {
                 f.write_str("[PD:scheduler:ErrSchedulerNotFound]scheduler not found")
             }
             Self::EvictBatch => f.write_str("batch is invalid, it should be in [1, 10]"),
-            Self::RuleContent(why) => {
-                write!(f, "[PD:placement:ErrRuleContent]invalid rule content, {why}")
+            Self::RuleContent(reason) => {
+                write!(f, "[PD:placement:ErrRuleContent]invalid rule content, {reason}")
             }
-            Self::RuleList(why) => {
-                write!(f, "[PD:placement:ErrBuildRuleList]build rule list failed, {why}")
+            Self::RuleList(reason) => {
+                write!(f, "[PD:placement:ErrBuildRuleList]build rule list failed, {reason}")
             }
             Self::NoDefaultRule => f.write_str(
                 "cannot update MaxReplicas, LocationLabels or IsolationLevel when placement rules \
@@ -158,14 +158,14 @@ impl fmt::Display for ConfigFault {
             ),
             Self::NoRoute => f.write_str("404 page not found"),
             Self::NotInRelease { what, since } => write!(f, "`{what}` needs v{since} or later"),
-            Self::NotSimulated(what) => {
-                let what = match what {
+            Self::NotSimulated(unsupported) => {
+                let change = match unsupported {
                     Unsupported::PdMember => "more than six members of PD",
                     Unsupported::TidbProcess => "stopping or starting TiDB",
                     Unsupported::TiflashVoters => "voters on TiFlash stores",
                     Unsupported::EngineLabel => "a change of the label engine",
                 };
-                write!(f, "RegionScope does not simulate {what}")
+                write!(f, "RegionScope does not simulate {change}")
             }
             Self::TooManyRules => {
                 write!(f, "RegionScope simulates at most {MAX_CUSTOM_RULES} custom placement rules")

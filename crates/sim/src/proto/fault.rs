@@ -1,6 +1,6 @@
-//! What people do to networks and machines: who is concerned, and what happens there.
+//! Faults that a user injects into the network and the machines.
 //!
-//! A fault prints as the command that brings it about; `faults` lists them so.
+//! A [`Fault`] prints as the command that causes it, which is how the `faults` command lists it.
 
 use std::fmt;
 
@@ -11,7 +11,7 @@ use crate::proto::refusal::Refusal;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Node {
     Store(StoreId),
-    /// PD, with which every store speaks: heartbeats, plans, operators, addresses.
+    /// PD, which every store contacts for heartbeats, plans, operators and addresses.
     Pd,
 }
 
@@ -30,12 +30,12 @@ impl fmt::Display for Node {
     }
 }
 
-/// The links from every node of one group to every node of another, and perhaps back.
+/// The links from every node of one group to every node of another, and optionally back.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Links {
     pub from: Vec<Node>,
     pub to: Vec<Node>,
-    /// Whether the ways back are meant too.
+    /// Whether the links from `to` to `from` are included.
     pub both_ways: bool,
 }
 
@@ -50,12 +50,12 @@ impl Links {
         Links { from: nodes(from), to: nodes(to), both_ways: false }
     }
 
-    /// Every way from one node to another.
+    /// Every (sender, receiver) pair that the links cover.
     pub(crate) fn ways(&self) -> impl Iterator<Item = (Node, Node)> {
         let pairs = self.from.iter().flat_map(|from| self.to.iter().map(move |to| (*from, *to)));
         pairs.flat_map(|(from, to)| {
-            let back = self.both_ways.then_some((to, from));
-            [(from, to)].into_iter().chain(back)
+            let reverse = self.both_ways.then_some((to, from));
+            [(from, to)].into_iter().chain(reverse)
         })
     }
 }
@@ -75,8 +75,8 @@ fn list(nodes: &[Node]) -> String {
 
 macro_rules! message_kinds {
     ($($(#[$doc:meta])* $name:ident),* $(,)?) => {
-        /// What a message between peers is, by its name in raft-rs (`eraftpb.MessageType`) or in
-        /// TiKV (`raft_serverpb.ExtraMessageType`).
+        /// The type of a message between peers, by its name in raft-rs (`eraftpb.MessageType`) or
+        /// in TiKV (`raft_serverpb.ExtraMessageType`).
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
         pub enum MessageKind { $($(#[$doc])* $name),* }
 
@@ -98,43 +98,43 @@ message_kinds! {
     MsgAppendResponse,
     /// A candidate asks for a vote.
     MsgRequestVote,
-    /// The vote.
+    /// A voter grants or rejects a vote.
     MsgRequestVoteResponse,
     /// A pre-candidate asks whether it would get a vote.
     MsgRequestPreVote,
-    /// The answer to that.
+    /// A voter grants or rejects a pre-vote.
     MsgRequestPreVoteResponse,
-    /// A leader sends all there is.
+    /// A leader sends a snapshot of the region.
     MsgSnapshot,
-    /// A leader shows that it lives.
+    /// A leader shows that it is alive.
     MsgHeartbeat,
-    /// A follower shows that it lives.
+    /// A follower answers a heartbeat.
     MsgHeartbeatResponse,
     /// A leader tells its successor to campaign at once.
     MsgTimeoutNow,
-    /// A leader asks whether it may sleep.
+    /// A leader asks whether the region may hibernate.
     MsgHibernateRequest,
-    /// A follower agrees.
+    /// A follower agrees to hibernate.
     MsgHibernateResponse,
     /// A peer without a leader asks whether it is still a member.
     MsgCheckStalePeer,
-    /// A member of a region that is being merged wants to have that rolled back.
+    /// A member of a region that is being merged asks to roll the merge back.
     MsgWantRollbackMerge,
 }
 
-/// What may become of a message under way.
+/// What a faulty link does to a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum MessageFault {
-    /// It is lost. The sender is told that its receiver is unreachable, as TiKV's raft client tells
-    /// of each message that it discards.
+    /// The message is lost. The sender is told that the receiver is unreachable, as TiKV's raft
+    /// client does for each message that it discards.
     Drop,
     Duplicate,
-    /// It arrives up to a second later than it should, overtaken by others.
+    /// The message arrives up to a second late, so that others overtake it.
     Reorder,
 }
 
 impl MessageFault {
-    /// The verb by which people ask for it.
+    /// The verb of the command that injects the fault.
     pub fn verb(self) -> &'static str {
         match self {
             MessageFault::Drop => "drop",
@@ -144,6 +144,7 @@ impl MessageFault {
     }
 }
 
+/// A [`MessageFault`] with the filter that selects the affected messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MessageFaults {
     pub message_fault: MessageFault,
@@ -154,43 +155,44 @@ pub struct MessageFaults {
 }
 
 impl MessageFaults {
-    /// What people ask for, without the links: `drop 10% MsgAppend region 7`.
+    /// The text of the command, without the links: `drop 10% MsgAppend region 7`.
     pub fn text(self, percent: u64) -> String {
         let kind = self.kind.map_or(String::new(), |kind| format!(" {}", kind.name()));
         let region = self.region.map_or(String::new(), |region| format!(" region {region}"));
         format!("{} {percent}%{kind}{region}", self.message_fault.verb())
     }
 
-    /// Whether such a message is meant. `kind` is `None` for what has no name of its own.
+    /// Whether the filter selects a message. `kind` is `None` if no [`MessageKind`] names its type.
     pub(crate) fn matches(&self, kind: Option<MessageKind>, region: RegionId) -> bool {
         (self.kind.is_none() || self.kind == kind) && self.region.is_none_or(|only| only == region)
     }
 }
 
-/// A fault in force, printed as the command that brings it about.
+/// An active fault, printed as the command that causes it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fault {
     /// No message passes.
     Cut(Links),
     /// Messages take this many milliseconds longer.
     Delay(Links, u64),
-    /// Something becomes of so many messages in a hundred.
+    /// This percentage of the selected messages is dropped, duplicated or reordered.
     MessageFaults(Links, MessageFaults, u64),
+    /// A store's process is paused.
     Stall(StoreId),
-    /// A store applies nothing.
+    /// A store has stopped applying committed entries.
     HeldApplier(StoreId),
-    /// Writes to a store's disk take so many milliseconds.
+    /// Writes to a store's disk take this many milliseconds.
     SlowDisk(StoreId, u64),
     /// Other files have filled a store's disk to this percentage.
     FilledDisk(StoreId, u64),
     /// A store's disk is not mounted on its data directory.
     Unmounted(StoreId),
-    /// A store's clock is off by so many milliseconds.
+    /// A store's clock is off by this many milliseconds.
     Clock(StoreId, i64),
 }
 
 impl Fault {
-    /// Whether it is about the store, or about links from it or to it.
+    /// Whether the fault affects the store, or a link from it or to it.
     pub fn concerns(&self, id: StoreId) -> bool {
         match self {
             Fault::Cut(links) | Fault::Delay(links, _) | Fault::MessageFaults(links, ..) => {
@@ -224,24 +226,24 @@ impl fmt::Display for Fault {
     }
 }
 
-/// Why a fault cannot be brought about, or ended.
+/// Why a fault cannot be injected or removed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum FaultRefusal {
     /// The two groups share a store or PD.
     SameNodeOnBothSides(Node),
-    /// Messages of Raft pass between stores only.
+    /// Raft messages pass only between stores.
     NoRaftWithPd,
-    /// A rate of more than a hundred in a hundred.
+    /// A rate above 100%.
     RateTooHigh { percent: u64 },
-    /// The process stalls already.
+    /// The process is already paused.
     StorePaused(StoreId),
     /// A disk would hold more than its capacity.
     DiskOverfull(StoreId),
-    /// The process does not stall.
+    /// The process is not paused.
     StoreNotPaused(StoreId),
-    /// The store applies nothing already.
+    /// Applying is already paused.
     ApplyPaused(StoreId),
-    /// The store applies.
+    /// Applying is not paused.
     ApplyNotPaused(StoreId),
 }
 

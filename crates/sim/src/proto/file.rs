@@ -9,14 +9,16 @@ use crate::proto::tiup::{NewNode, Nodes, TiupAction};
 pub enum Document {
     /// Nodes to add.
     Topology(Vec<NewNode>),
-    /// The hosts of members to add to PD.
+    /// The hosts of the members to add to PD.
     PdTopology(Vec<String>),
     Rules(Vec<Rule>),
+    /// A group of placement rules.
     Bundle(RuleBundle),
-    /// A list of such groups.
+    /// Several groups of placement rules.
     Bundles(Vec<RuleBundle>),
 }
 
+/// A command that takes its input from a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FileReader {
     /// `tiup cluster scale-out`.
@@ -33,9 +35,9 @@ pub enum FileReader {
 }
 
 impl FileReader {
-    /// What it does with this content; `None` if it needs another kind.
-    pub fn command(self, document: Document) -> Option<Command> {
-        let change = match (self, document) {
+    /// The command to run for a file's content; `None` if this reader needs another kind of file.
+    pub fn command(self, content: Document) -> Option<Command> {
+        let change = match (self, content) {
             (Self::ScaleOut, Document::Topology(nodes)) => {
                 return Some(TiupAction::ScaleOut(nodes).on(Nodes::All));
             }
@@ -55,6 +57,7 @@ impl FileReader {
     }
 }
 
+/// A command on the file with the given name.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum FileCommand {
     /// `echo '…' > FILE`.

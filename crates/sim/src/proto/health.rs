@@ -1,41 +1,42 @@
-//! What the health check finds that speaks against changing a table's replicas, and what fixes it.
+//! The issues that the health check reports. Each is a reason not to change a table's replicas now.
 
 use crate::base::ids::{EventId, RegionId, StoreId, TableId};
 use crate::base::region::{Peer, RegionEpoch};
 use crate::base::store::StoreStatus;
 use crate::proto::event::{EventLog, OperatorName, RecoveryStage, Subject};
 
+/// The part of the cluster that a health check covers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Scope {
-    /// A table: its regions, and what concerns the whole cluster.
+    /// A table's regions, and the issues that affect the whole cluster.
     Table(TableId),
     Region(RegionId),
-    /// A store: whether PD hears it, the members on it, and who fails to look up its address.
+    /// A store's heartbeats, the members on it, and failed lookups of its address.
     Store(StoreId),
 }
 
-/// Something that speaks against changing a table's replicas now.
+/// A reason not to change a table's replicas now.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum HealthIssue {
-    /// PD does not answer, so that nothing can be known of the rest.
+    /// PD does not answer, so nothing else can be checked.
     PdSilent,
     /// The region has no leader.
     NoLeader {
         region: RegionId,
-        /// Stores of voters that do not run; empty where an election is all that is missing.
+        /// The stopped stores that hold voters; empty if the region only awaits an election.
         stopped: Vec<StoreId>,
-        /// Whether those that do run are too few to elect a leader.
+        /// Whether the running voters are too few to elect a leader.
         quorum_lost: bool,
     },
-    /// The region's leader cannot commit: it hangs, leads by force, or reaches no majority.
+    /// The region's leader cannot commit: it hangs, is a force leader, or reaches no majority.
     CannotCommit(RegionId),
     /// PD's cache does not have the region: its leader has not reported yet.
     UnknownToPd(RegionId),
-    /// PD refuses the heartbeats of a region: it has read another one from its storage, of a newer
-    /// version, which no store has any more. Its keys belong to no region then.
+    /// PD refuses the region's heartbeats: it has loaded an overlapping region of a newer version
+    /// from its storage, which no store has any more. The keys then belong to no region.
     RefusedByPd {
         region: RegionId,
-        /// The one in its way.
+        /// The region that blocks the heartbeats.
         by: RegionId,
     },
     /// Some rows of the table belong to no region.
@@ -50,7 +51,7 @@ pub enum HealthIssue {
     StoreNotUp {
         region: RegionId,
         peer: Peer,
-        /// What PD calls the store; `None` where it has no record of it.
+        /// The store's status in PD; `None` if PD has no record of it.
         status: Option<StoreStatus>,
     },
     /// The leader has not heard from a member for ten minutes.
@@ -64,18 +65,18 @@ pub enum HealthIssue {
     PeerPending { region: RegionId, peer: Peer },
     /// A store with members has a full disk: it refuses writes, and its followers fall behind.
     DiskFull(StoreId),
-    /// A store that PD counts on has not been heard from.
+    /// A store that PD expects to be running has stopped sending heartbeats.
     HeartbeatStale {
         store: StoreId,
         /// Milliseconds since its last heartbeat; `None` if there never was one.
         silent_ms: Option<u64>,
     },
-    /// A store looks up the address of another that PD has no record of, and does not stop although
-    /// no region has a member there (tikv#17875).
+    /// Store `by` keeps looking up the address of a store that PD has no record of, although no
+    /// region has a member there (tikv#17875).
     LookedUpInVain { by: StoreId, store: StoreId },
     /// Unsafe recovery is under way.
     RecoveryRuns(RecoveryStage),
-    /// PD is at work on a region.
+    /// PD is running an operator on the region.
     OperatorUnderWay {
         region: RegionId,
         /// PD's description.
@@ -84,6 +85,7 @@ pub enum HealthIssue {
 }
 
 impl HealthIssue {
+    /// The region that the issue is about, if any.
     pub fn region(&self) -> Option<RegionId> {
         match self {
             HealthIssue::NoLeader { region, .. }
@@ -105,7 +107,7 @@ impl HealthIssue {
         }
     }
 
-    /// Whether it is because of this store that something is wrong.
+    /// Whether the store is a cause of the issue. A silent PD counts for every store.
     pub fn is_of(&self, store: StoreId) -> bool {
         if let HealthIssue::NoLeader { stopped, .. } = self {
             return stopped.contains(&store);
@@ -113,6 +115,7 @@ impl HealthIssue {
         *self == HealthIssue::PdSilent || self.store() == Some(store)
     }
 
+    /// The single store that the issue is about, if any.
     pub fn store(&self) -> Option<StoreId> {
         match self {
             HealthIssue::StoreNotUp { peer, .. }
@@ -134,7 +137,7 @@ impl HealthIssue {
         }
     }
 
-    /// The latest event that it follows from.
+    /// The latest event that explains the issue.
     pub(crate) fn cause(&self, events: &EventLog) -> Option<EventId> {
         match self {
             HealthIssue::PdSilent => events.latest(Subject::PdLeader),

@@ -11,7 +11,7 @@ use crate::proto::tiup::Nodes;
 /// Where a shell command runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Hosts {
-    /// It was typed without a host, which is enough if only one fits.
+    /// The command was typed without a host, which is enough if it fits only one.
     Unnamed,
     /// `ssh HOST …`.
     Ssh(String),
@@ -30,11 +30,12 @@ pub enum HostAction {
     TikvCtl(String, Box<MachineCommand>),
 }
 
-/// The store of a command for `tikv-ctl` until its directory is resolved. PD counts from 1.
+/// The placeholder for the store of a `tikv-ctl` command until its directory is resolved. No real
+/// store has this ID, because PD counts from 1.
 pub const ANY_STORE: StoreId = StoreId(0);
 
 impl HostAction {
-    /// The command that runs it on these hosts.
+    /// The command that runs this action on `hosts`.
     pub fn on(self, hosts: Hosts) -> Command {
         Command::Machine(MachineCommand::OnHost(hosts, self))
     }
@@ -44,16 +45,16 @@ impl HostAction {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ServiceVerb {
     Start,
-    /// Ends it. No leader is evicted first.
+    /// Stops the service without evicting its leaders first.
     Stop,
-    /// Ends it if it runs, and starts it.
+    /// Stops the service if it runs, and starts it.
     Restart,
 }
 
 impl ServiceVerb {
     pub const ALL: [ServiceVerb; 3] = [Self::Start, Self::Stop, Self::Restart];
 
-    /// The word of `systemctl`.
+    /// The subcommand as it is typed.
     pub fn name(self) -> &'static str {
         match self {
             Self::Start => "start",
@@ -71,10 +72,11 @@ pub fn data_dir(store: StoreId) -> String {
 /// Why a shell command fails.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum HostFault {
+    /// No node of the cluster is on this host.
     Unknown(String),
     /// SSH does not reach this host.
     Unreachable(String),
-    /// The command was typed without a host, and fits all of these.
+    /// The command was typed without a host, and fits all of these hosts.
     Ambiguous(Vec<String>),
     /// The path given to `tikv-ctl` does not tell which store is meant.
     AmbiguousDirectory(String),
@@ -89,8 +91,8 @@ pub enum HostFault {
 }
 
 impl From<HostFault> for Refusal {
-    fn from(fault: HostFault) -> Refusal {
-        Refusal::Host(fault)
+    fn from(error: HostFault) -> Refusal {
+        Refusal::Host(error)
     }
 }
 

@@ -1,15 +1,15 @@
-//! Invariants of the cluster, each with its source. Safety: what no run may ever break, faults or
-//! not. Liveness: what has to hold once faults have stopped for long enough.
+//! Invariants of the cluster, each with its source. A safety invariant holds in every run, with or
+//! without faults. A liveness invariant holds once faults have stopped for long enough.
 //!
-//! A broken safety invariant is a defect of this program, not of a cluster: it is recorded, shown
-//! on the page, and fails every test. A liveness invariant may be broken by what TiKV and PD really
-//! do; the sweep asks for these with `unmet` when a cluster has had its time to converge.
+//! A safety violation is a defect of this program, not of a cluster: it is recorded, shown on the
+//! page, and fails every test. A liveness violation may be real behavior of TiKV and PD; the sweep
+//! calls `liveness_violations` after a cluster has had time to converge.
 
 use std::fmt;
 
 use crate::base::ids::{RegionId, StoreId};
 
-/// Whether an invariant holds at any time or comes to hold.
+/// Whether an invariant holds at all times or only eventually.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Kind {
     /// Something bad never happens.
@@ -18,7 +18,7 @@ pub enum Kind {
     Liveness,
 }
 
-/// Declares each invariant once: its variant, its name, its kind, where it comes from.
+/// Declares each invariant once, with its variant, name, kind and source.
 macro_rules! invariants {
     ($($(#[$doc:meta])* $invariant:ident: $name:literal, $kind:ident, $source:literal;)+) => {
         /// An invariant, by the name that reports of it carry.
@@ -38,7 +38,7 @@ macro_rules! invariants {
                 match self { $(Invariant::$invariant => Kind::$kind,)+ }
             }
 
-            /// Where it is written that this has to be so.
+            /// The paper, source file or issue that states the invariant.
             pub fn source(self) -> &'static str {
                 match self { $(Invariant::$invariant => $source,)+ }
             }
@@ -55,7 +55,7 @@ invariants! {
     StateMachineSafety: "one entry at an index", Safety, "Raft §5.4.3";
     /// A peer's epoch never goes back.
     EpochMonotone: "epochs only grow", Safety, "tikv: store/util.rs:is_epoch_stale";
-    /// What a peer knows to be committed it never takes back.
+    /// A peer's commit index never decreases.
     CommitMonotone: "commit never retreats", Safety, "raft-rs: raft_log.rs:commit_to";
     /// No two voters of a region are on one store.
     OneVoterPerStore: "one voter a store", Safety, "tikv: store/util.rs:check_conf_change";
@@ -67,9 +67,9 @@ invariants! {
     /// Only a change of several members at once makes a joint state, and only an empty one ends it.
     JointByConfChange: "joint states come by conf change", Safety,
         "tikv: fsm/apply.rs:exec_change_peer_v2";
-    /// A peer id that a store has destroyed never lives there again.
+    /// A store never creates a peer again with an ID that it has destroyed.
     DestroyedStaysAway: "a destroyed peer never returns", Safety, "tikv: fsm/store.rs:check_msg";
-    /// PD knows no epoch of a region that no peer of it has reached.
+    /// PD's epoch of a region is one that some peer has reached.
     PdNotAhead: "PD is never ahead of the stores", Safety,
         "pd: pkg/core/region.go:PreCheckPutRegion";
     /// A write that was acknowledged stays, unless a recovery says that it is lost.
@@ -79,26 +79,27 @@ invariants! {
     NoDeadPeers: "no dead peers", Liveness, "tikv#18458, pd#9624, pd: rule_checker.go";
     /// Every table has its TiFlash replicas, as far as live stores suffice.
     TablesAvailable: "tables are available", Liveness, "tidb: ddl_tiflash_api.go; tikv#18440";
-    /// Every key is in a region that is led from a store PD counts on.
+    /// Every key is in a region whose leader is on a store in service.
     EveryKeyLed: "every key is led", Liveness, "Raft §5.2; pd: unsafe_recovery_controller.go";
     /// No store that PD knows fails to resolve for longer than `MAX_FAILED_RESOLVES` tries.
     KnownStoresResolve: "known stores are resolved", Liveness, "tikv: raft_client.rs; tikv#17875";
     /// No store in service is on another's blacklist.
     NoLiveStoreBlacklisted: "no live store is blacklisted", Liveness, "tikv#19980, tikv#19993";
-    /// No operator outlives its time.
+    /// No operator runs beyond its timeout.
     OperatorsEnd: "operators end in time", Liveness, "pd: operator.go:CheckTimeout";
-    /// No peer sleeps in a region without a leader.
+    /// No peer hibernates in a region without a leader.
     SleepersWake: "sleeping regions wake", Liveness, "tikv: fsm/peer.rs:on_check_peer_stale_state";
-    /// A recovery comes to its end.
+    /// An unsafe recovery finishes or fails.
     RecoveryEnds: "a recovery ends", Liveness, "pd: unsafe_recovery_controller.go:checkTimeout";
 }
 
+/// A violation of an invariant, with the region and the store where it was found.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Broken {
     pub invariant: Invariant,
     pub region: Option<RegionId>,
     pub store: Option<StoreId>,
-    /// What was found, e.g. `region 10 has two leaders in term 7: 12, 13`.
+    /// The description, e.g. `region 10 has two leaders in term 7: 12, 13`.
     pub what: String,
 }
 
@@ -122,7 +123,7 @@ impl fmt::Display for Broken {
     }
 }
 
-/// What was found, as text: for tests.
+/// Lets tests compare a violation with its description.
 impl PartialEq<&str> for Broken {
     fn eq(&self, what: &&str) -> bool {
         self.what == *what

@@ -1,4 +1,4 @@
-//! What travels between stores and PD. What stores say to each other are raft-rs's own messages.
+//! The messages between stores and PD. Among themselves, stores exchange raft-rs's messages.
 
 use std::sync::Arc;
 
@@ -22,20 +22,22 @@ pub struct RegionHeartbeat {
     pub approximate_size_mib: u64,
     /// Approximate number of keys: of rows that clients have inserted.
     pub approximate_keys: u64,
-    /// What it says of DR Auto-Sync; `None` in mode majority.
+    /// The region's status in DR Auto-Sync; `None` in majority mode.
     pub replication: Option<RegionReplication>,
     /// The event that made the leader report, if it was not just the timer.
     pub cause: Option<EventId>,
 }
 
-/// Where what a region has committed is. kvproto: `replication_modepb.RegionReplicationStatus`.
+/// How widely a region's commits are replicated.
+/// kvproto: `replication_modepb.RegionReplicationStatus`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RegionReplication {
-    /// Of which state of DR Auto-Sync the leader says so.
+    /// The ID of the DR Auto-Sync state that the report refers to.
     pub state_id: u64,
     pub state: Integrity,
 }
 
+/// Where a region's committed entries are guaranteed to be.
 /// kvproto: `replication_modepb.RegionReplicationState`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Integrity {
@@ -55,14 +57,14 @@ impl Integrity {
     }
 }
 
-/// What PD asks a region leader to do: the current step of the region's operator.
+/// PD's request to a region leader: the current step of the region's operator.
 /// kvproto: `pdpb.RegionHeartbeatResponse`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Schedule {
     pub region: RegionId,
     /// The epoch PD knows; a leader of another epoch refuses.
     pub epoch: RegionEpoch,
-    /// The leader PD believes in.
+    /// The region's leader according to PD.
     pub target: Peer,
     pub step: ScheduleStep,
     /// The event that created the operator.
@@ -88,9 +90,9 @@ pub enum ScheduleStep {
 pub struct AskSplit {
     /// The region as the leader has applied it.
     pub region: Arc<Region>,
-    /// Where it is going to split, ascending.
+    /// The split keys, ascending.
     pub keys: Vec<Key>,
-    /// The event that made it want to.
+    /// The event that triggered the split.
     pub cause: Option<EventId>,
 }
 
@@ -128,7 +130,7 @@ pub struct StoreHeartbeat {
     pub store: StoreId,
     pub region_count: u64,
     pub space: DiskSpace,
-    /// What unsafe recovery asked for. A heartbeat that carries one does not refresh PD's
+    /// The report that unsafe recovery asked for. A heartbeat with a report does not refresh PD's
     /// last-heartbeat time (PD: `grpc_service.go:StoreHeartbeat`).
     pub report: Option<StoreReport>,
     /// The state of DR Auto-Sync that the store is in; 0 for none.
@@ -141,7 +143,7 @@ pub struct StoreHeartbeat {
 pub struct StoreReport {
     /// The step of the plan it answers; PD ignores any other.
     pub step: u64,
-    /// One entry a peer, by ascending region id.
+    /// One entry per peer, by ascending region ID.
     pub peer_reports: Vec<PeerReport>,
 }
 
@@ -161,15 +163,15 @@ pub struct PeerReport {
 /// PD's answer to a store heartbeat. kvproto: `pdpb.StoreHeartbeatResponse`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StoreHeartbeatResponse {
-    /// What unsafe recovery wants of the store now.
+    /// The store's next step in unsafe recovery.
     pub plan: Option<RecoveryPlan>,
     /// The event that made PD send the plan (the stage's start).
     pub cause: Option<EventId>,
-    /// The state of DR Auto-Sync; `None` in mode majority.
+    /// The state of DR Auto-Sync; `None` in majority mode.
     pub replication: Option<Arc<DrStatus>>,
 }
 
-/// What one store shall do in one stage of unsafe recovery. kvproto: `pdpb.RecoveryPlan`.
+/// One store's tasks in one stage of unsafe recovery. kvproto: `pdpb.RecoveryPlan`.
 ///
 /// If it has a `force_leader` part, only that is carried out. An entirely empty plan means: wait
 /// until all is applied, leave force leader, report.
@@ -177,22 +179,22 @@ pub struct StoreHeartbeatResponse {
 pub struct RecoveryPlan {
     /// The round it belongs to; the report must repeat it.
     pub step: u64,
-    /// Regions to force a leader on. Present with an empty list: stay as you are, just report.
+    /// Regions to force a leader on. With an empty list, the store changes nothing and reports.
     pub force_leader: Option<ForceLeaderPlan>,
     /// Empty regions to create on this store, each with one voter.
     pub creates: Vec<Region>,
     /// Regions whose local peer to destroy.
     pub tombstones: Vec<RegionId>,
-    /// Members to demote, by regions that this store force-leads.
+    /// Members to demote, in regions whose force leader is on this store.
     pub demotes: Vec<DemotePlan>,
 }
 
 /// The force-leader part of a plan. kvproto: `pdpb.ForceLeader`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ForceLeaderPlan {
-    /// The stores whose votes are to be taken for granted.
+    /// The stores whose votes a force leader counts as granted.
     pub failed_stores: Vec<StoreId>,
-    /// The regions this store shall lead.
+    /// The regions whose peer on this store becomes force leader.
     pub enter_force_leaders: Vec<RegionId>,
 }
 
@@ -205,12 +207,12 @@ pub struct DemotePlan {
     pub failed_voters: Vec<Peer>,
 }
 
-/// A region leader asks PD about a member whose store PD does not know. In no release: proposed
-/// for tikv#18440.
+/// A region leader asks PD about a member whose store PD does not know. No release has this
+/// message: it is proposed for tikv#18440.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct MemberQuestion {
     pub region: RegionId,
-    /// Its epoch as the leader has it.
+    /// The region's epoch according to the leader.
     pub epoch: RegionEpoch,
     pub member: Peer,
     /// The failed resolve that made the leader ask.

@@ -1,10 +1,11 @@
-//! Placement rules: how many peers of what role a region shall have, and on which stores.
+//! Placement rules: how many peers of each role a region should have, and on which stores.
 //! PD: `pkg/schedule/placement/rule.go`, `label_constraint.go`.
 
 use crate::base::ids::{EventId, TableId};
 use crate::base::region::{Key, PeerRole};
 use crate::base::store::{Engine, StoreMeta};
 
+/// The role that a rule requires of its peers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum RuleRole {
     /// A voter, leading or not.
@@ -29,7 +30,7 @@ impl RuleRole {
         }
     }
 
-    /// The role a peer gets that is added for the rule. PD: `MetaPeerRole`.
+    /// The role of a peer that is added for the rule. PD: `MetaPeerRole`.
     pub fn peer_role(self) -> PeerRole {
         match self {
             RuleRole::Voter | RuleRole::Leader | RuleRole::Follower => PeerRole::Voter,
@@ -37,15 +38,15 @@ impl RuleRole {
         }
     }
 
-    /// Whether a peer is what the rule wants. Only a plain learner is a learner to it.
+    /// Whether a peer has the required role. Only a plain learner counts as a learner.
     /// PD: `fit.go:matchRoleStrict`.
-    pub fn accepts(self, role: PeerRole, leads: bool) -> bool {
-        let votes = role != PeerRole::Learner;
+    pub fn accepts(self, role: PeerRole, is_leader: bool) -> bool {
+        let is_voter = role != PeerRole::Learner;
         match self {
-            RuleRole::Voter => votes,
-            RuleRole::Leader => leads,
-            RuleRole::Follower => votes && !leads,
-            RuleRole::Learner => !votes,
+            RuleRole::Voter => is_voter,
+            RuleRole::Leader => is_leader,
+            RuleRole::Follower => is_voter && !is_leader,
+            RuleRole::Learner => !is_voter,
         }
     }
 
@@ -55,11 +56,12 @@ impl RuleRole {
     }
 }
 
+/// How a [`LabelConstraint`] tests a store's label.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum LabelOp {
-    /// It has one of the values.
+    /// The label has one of the listed values.
     In,
-    /// It has none of them, or the store has no such label.
+    /// The label has none of the listed values, or the store has no such label.
     NotIn,
     Exists,
     NotExists,
@@ -90,10 +92,11 @@ pub struct LabelConstraint {
 impl LabelConstraint {
     /// The constraint of every rule for TiFlash.
     pub fn tiflash() -> LabelConstraint {
-        let (key, values) = ("engine".to_owned(), vec!["tiflash".to_owned()]);
-        LabelConstraint { key, op: LabelOp::In, values }
+        let values = vec!["tiflash".to_owned()];
+        LabelConstraint { key: "engine".to_owned(), op: LabelOp::In, values }
     }
 
+    /// Whether a store with this label value meets the constraint. Empty means no such label.
     /// PD: `LabelConstraint.MatchStore`.
     fn admits(&self, value: &str) -> bool {
         let is_listed = !value.is_empty() && self.values.iter().any(|listed| listed == value);
@@ -110,9 +113,9 @@ impl LabelConstraint {
 pub struct RuleGroup {
     /// `pd`, `tiflash`, or `TiDB_DDL_` and a table's id for a placement policy.
     pub id: String,
-    /// Its place among the groups.
+    /// The group's position in the order in which groups apply.
     pub index: u64,
-    /// Whether the rules of the groups before it count no more.
+    /// Whether the group disables the rules of all earlier groups.
     pub overrides: bool,
 }
 
@@ -160,20 +163,20 @@ pub struct Rule {
     pub group: RuleGroup,
     /// Its id within the group, e.g. `table-45-r`.
     pub id: String,
-    /// Its place within the group.
+    /// The rule's position within its group.
     pub index: u64,
-    /// Whether the rules before it in its group count no more.
+    /// Whether the rule disables the earlier rules of its group.
     pub overrides: bool,
     /// First key it applies to.
     pub start: Key,
-    /// First key after those; empty means unbounded.
+    /// The exclusive end of its range; empty means unbounded.
     pub end: Key,
     pub role: RuleRole,
     pub count: u64,
     pub constraints: Vec<LabelConstraint>,
-    /// Labels by which its peers are to differ, the most important first.
+    /// The labels in which its peers' stores should differ, the most important first.
     pub location_labels: Vec<String>,
-    /// The location label by which they have to differ; empty if none.
+    /// The location label in which the stores must differ; empty if none.
     pub isolation_level: String,
     /// The table for which TiDB wrote it.
     pub table: Option<TableId>,
@@ -182,7 +185,7 @@ pub struct Rule {
 }
 
 impl Rule {
-    /// PD's own rule: so many voters everywhere. PD: `RuleManager.Initialize`.
+    /// The rule `pd/default`: `max_replicas` voters for all keys. PD: `RuleManager.Initialize`.
     pub fn default_of(max_replicas: u64) -> Rule {
         Rule {
             group: RuleGroup::named("pd"),
@@ -218,7 +221,7 @@ impl Rule {
         }
     }
 
-    /// Its key among all rules.
+    /// The group ID and the rule ID, which together identify the rule.
     pub fn name(&self) -> (&str, &str) {
         (&self.group.id, &self.id)
     }
@@ -228,7 +231,7 @@ impl Rule {
         self.name() == ("pd", "default")
     }
 
-    /// Whether neither PD nor TiDB would write it.
+    /// Whether the rule is a user's: neither PD's default nor one that TiDB wrote for a table.
     pub fn is_custom(&self) -> bool {
         self.table.is_none() && !self.is_default()
     }
@@ -239,22 +242,21 @@ impl Rule {
         on_engine().next().is_some() && on_engine().all(|constraint| constraint.admits("tiflash"))
     }
 
-    /// What kind of store it is for.
+    /// The kind of store that the rule is for.
     pub fn engine(&self) -> Engine {
-        match self.constraints.contains(&LabelConstraint::tiflash()) {
-            true => Engine::TiFlash,
-            false => Engine::TiKv,
-        }
+        let requires_tiflash = self.constraints.contains(&LabelConstraint::tiflash());
+        if requires_tiflash { Engine::TiFlash } else { Engine::TiKv }
     }
 
     /// Whether a peer on such a store counts for the rule. The labels `engine`, `exclusive` and
     /// `$…` are exclusive: a store with one takes only rules that name it.
     /// PD: `label_constraint.go:MatchLabelConstraints`.
     pub fn admits(&self, store: &StoreMeta) -> bool {
-        let is_named = |label: &str| self.constraints.iter().any(|named| named.key == label);
+        let constraints = || self.constraints.iter();
+        let is_named = |label: &str| constraints().any(|constraint| constraint.key == label);
         let is_exclusive = |label: &str| label == "exclusive" || label.starts_with('$');
         (store.engine == Engine::TiKv || is_named("engine"))
             && store.labels.keys().all(|label| !is_exclusive(label) || is_named(label))
-            && self.constraints.iter().all(|asked| asked.admits(store.label(&asked.key)))
+            && constraints().all(|constraint| constraint.admits(store.label(&constraint.key)))
     }
 }

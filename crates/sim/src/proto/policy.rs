@@ -1,4 +1,4 @@
-//! Placement policies, and the placement rules that TiDB makes of them.
+//! Placement policies, and the placement rules that TiDB derives from them.
 //! TiDB: `pkg/ddl/placement/bundle.go`, `rule.go`, `constraint.go`.
 
 use std::fmt;
@@ -7,6 +7,7 @@ use super::placement::{LabelConstraint, LabelOp, Rule, RuleGroup, RuleRole};
 use crate::base::ids::{EventId, TableId};
 use crate::base::region::Key;
 
+/// An option of `CREATE PLACEMENT POLICY`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum PolicyOption {
     /// The `region` label of the leader's store.
@@ -15,13 +16,13 @@ pub enum PolicyOption {
     Regions,
     /// `EVEN` or `MAJORITY_IN_PRIMARY`.
     Schedule,
-    /// What every store has to be.
+    /// Label constraints for all replicas.
     Constraints,
-    /// What the leader's store has to be.
+    /// Label constraints for the leader.
     LeaderConstraints,
-    /// What the followers' stores have to be.
+    /// Label constraints for the followers.
     FollowerConstraints,
-    /// What the learners' stores have to be.
+    /// Label constraints for the learners.
     LearnerConstraints,
     /// How many followers; the default is 2.
     Followers,
@@ -67,7 +68,7 @@ impl PolicyOption {
     }
 }
 
-/// A placement policy: where the replicas of the tables are that have it.
+/// A placement policy: where to put the replicas of the tables that use it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PlacementPolicy {
     /// Its name, in lower case.
@@ -81,18 +82,15 @@ impl fmt::Display for PlacementPolicy {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (index, (option, value)) in self.options.iter().enumerate() {
             let space = if index == 0 { "" } else { " " };
-            let quote = match (option.is_number(), value.contains('"')) {
-                (true, _) => "",
-                (false, true) => "'",
-                (false, false) => "\"",
-            };
+            let text_quote = if value.contains('"') { "'" } else { "\"" };
+            let quote = if option.is_number() { "" } else { text_quote };
             write!(f, "{space}{}={quote}{value}{quote}", option.name())?;
         }
         Ok(())
     }
 }
 
-/// TiDB's words for what is wrong with the options, without the details. TiDB: `errors.go`.
+/// TiDB's error text for invalid options, without the details. TiDB: `errors.go`.
 pub type PolicyError = &'static str;
 
 const FORMAT: PolicyError = "invalid label constraints format";
@@ -100,8 +98,9 @@ const REPLICAS: PolicyError = "label constraints with invalid REPLICAS";
 const MIXED: PolicyError = "invalid placement option";
 /// The most followers that a policy can ask for. TiDB: `newBundleFromOptions`.
 const FOLLOWERS_MAX: u64 = 8;
+const DEFAULT_FOLLOWERS: u64 = 2;
 
-/// What becomes one rule.
+/// The role, count and constraints of one placement rule that a policy yields.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Part {
     role: RuleRole,
@@ -110,49 +109,55 @@ struct Part {
 }
 
 impl PlacementPolicy {
-    /// The rules for a table with this policy. They replace PD's own for all its keys; those for
-    /// its TiFlash replicas stay.
+    /// The placement rules for a table with this policy. They override PD's default rule for all of
+    /// the table's keys; the rule for its TiFlash replicas still applies.
     ///
     /// # Errors
-    /// What TiDB would answer.
+    /// TiDB's error text, if the options are invalid.
     pub fn rules(&self, table: TableId, set_by: Option<EventId>) -> Result<Vec<Rule>, PolicyError> {
         use PolicyOption as O;
         if FOLLOWERS_MAX < self.count(O::Followers) {
             return Err("invalid placement option: followers should be less than or equal to 8");
         }
-        let constrained = [O::Constraints, O::LeaderConstraints, O::FollowerConstraints];
-        let constrained = constrained.into_iter().chain([O::LearnerConstraints, O::Learners]);
-        let parts = match constrained.map(|option| self.get(option)).all(str::is_empty) {
-            true => self.by_region()?,
-            false => self.by_constraints()?,
-        };
-        let labels = self.get(O::SurvivalPreferences);
-        let labels = match labels {
+
+        let constraint_options = [
+            O::Constraints,
+            O::LeaderConstraints,
+            O::FollowerConstraints,
+            O::LearnerConstraints,
+            O::Learners,
+        ];
+        let has_constraints = constraint_options.iter().any(|option| !self.get(*option).is_empty());
+        let specs = if has_constraints { self.by_constraints()? } else { self.by_region()? };
+        let labels = match self.get(O::SurvivalPreferences) {
             "" => Vec::new(),
             labels => list(labels)
                 .map_err(|_| "survival preference format should be in format [xxx=yyy, ...]")?,
         };
-        let rule = |(index, part): (usize, Part)| Rule {
+
+        let to_rule = |(index, spec): (usize, Part)| Rule {
             group: RuleGroup { id: format!("TiDB_DDL_{table}"), index: 40, overrides: true },
             id: format!("table_rule_{table}_{index}"),
             index: 40,
             start: Key::table_prefix(table),
             end: Key::table_prefix(TableId(table.0 + 1)),
-            role: part.role,
-            constraints: part.constraints,
+            role: spec.role,
+            constraints: spec.constraints,
             location_labels: labels.iter().map(|label| (*label).to_owned()).collect(),
             table: Some(table),
             set_by,
-            ..Rule::default_of(part.count)
+            ..Rule::default_of(spec.count)
         };
-        Ok(tidy(parts).into_iter().enumerate().map(rule).collect())
+        Ok(tidy(specs).into_iter().enumerate().map(to_rule).collect())
     }
 
+    /// The last value given for the option; empty if it is absent.
     fn get(&self, option: PolicyOption) -> &str {
         let mut options = self.options.iter().rev();
-        options.find(|(known, _)| *known == option).map_or("", |(_, value)| value.trim())
+        options.find(|(given, _)| *given == option).map_or("", |(_, value)| value.trim())
     }
 
+    /// The value of a numeric option; 0 if it is absent.
     fn count(&self, option: PolicyOption) -> u64 {
         self.get(option).parse().unwrap_or(0)
     }
@@ -164,21 +169,23 @@ impl PlacementPolicy {
         let regions = self.get(PolicyOption::Regions).split(',').map(str::trim);
         let mut regions: Vec<&str> = regions.filter(|region| !region.is_empty()).collect();
         let replicas = 1 + match self.count(PolicyOption::Followers) {
-            0 => 2,
+            0 => DEFAULT_FOLLOWERS,
             followers => followers,
         };
-        let part = |role, count, regions: &[&str]| {
+        let spec = |role, count, regions: &[&str]| {
             let values: Vec<String> = regions.iter().map(|region| (*region).to_owned()).collect();
             let constraint = LabelConstraint { key: "region".to_owned(), op: LabelOp::In, values };
             let constraints = if regions.is_empty() { vec![] } else { vec![constraint] };
             Part { role, count, constraints }
         };
+
         if primary.is_empty() && regions.is_empty() {
-            return Ok(vec![part(RuleRole::Voter, replicas, &[])]);
+            return Ok(vec![spec(RuleRole::Voter, replicas, &[])]);
         }
         if !regions.contains(&primary) {
             return Err("invalid placement option: primary region must be included in regions");
         }
+
         let schedule = self.get(PolicyOption::Schedule).to_ascii_lowercase();
         let in_primary = match schedule.as_str() {
             "" | "even" => replicas.div_ceil(regions.len() as u64),
@@ -187,9 +194,9 @@ impl PlacementPolicy {
         };
         regions.retain(|region| *region != primary);
         Ok(vec![
-            part(RuleRole::Leader, 1, &[primary]),
-            part(RuleRole::Voter, in_primary - 1, &[primary]),
-            part(RuleRole::Voter, replicas - in_primary, &regions),
+            spec(RuleRole::Leader, 1, &[primary]),
+            spec(RuleRole::Voter, in_primary - 1, &[primary]),
+            spec(RuleRole::Voter, replicas - in_primary, &regions),
         ])
     }
 
@@ -197,34 +204,45 @@ impl PlacementPolicy {
     /// learners. TiDB: `NewBundleFromConstraintsOptions`.
     fn by_constraints(&self) -> Result<Vec<Part>, PolicyError> {
         use PolicyOption as O;
-        let by_region = [O::PrimaryRegion, O::Regions, O::Schedule];
-        if by_region.iter().any(|option| !self.get(*option).is_empty()) {
+        let region_options = [O::PrimaryRegion, O::Regions, O::Schedule];
+        if region_options.iter().any(|option| !self.get(*option).is_empty()) {
             return Err(MIXED);
         }
-        // As a map, `CONSTRAINTS` says by itself how many voters there are, and where.
-        let (mut parts, common) = match self.get(O::Constraints) {
+
+        // As a map, `CONSTRAINTS` says by itself how many voters there are, and where. As a list,
+        // it applies to every replica.
+        let (mut specs, common_constraints) = match self.get(O::Constraints) {
             map if map.starts_with('{') => (with_role(map, RuleRole::Voter, 0)?, Vec::new()),
             text => (Vec::new(), constraints(text)?),
         };
-        let is_map = !parts.is_empty();
-        let leader = constraints(self.get(O::LeaderConstraints))?;
-        if !is_map || !leader.is_empty() {
-            parts.push(Part { role: RuleRole::Leader, count: 1, constraints: leader });
+        let has_voter_map = !specs.is_empty();
+
+        let leader_constraints = constraints(self.get(O::LeaderConstraints))?;
+        if !has_voter_map || !leader_constraints.is_empty() {
+            specs.push(Part { role: RuleRole::Leader, count: 1, constraints: leader_constraints });
         }
-        let (followers, learners) = (self.count(O::Followers), self.count(O::Learners));
+
+        let mut followers = self.count(O::Followers);
         let follower_constraints = self.get(O::FollowerConstraints);
-        if !is_map || !follower_constraints.is_empty() {
-            let is_counted = !is_map && follower_constraints.starts_with('{');
-            let followers = if followers == 0 && !is_counted { 2 } else { followers };
-            parts.extend(with_role(follower_constraints, RuleRole::Voter, followers)?);
-        } else if 0 < followers {
+        if !has_voter_map || !follower_constraints.is_empty() {
+            let is_counted_by_map = !has_voter_map && follower_constraints.starts_with('{');
+            if followers == 0 && !is_counted_by_map {
+                followers = DEFAULT_FOLLOWERS;
+            }
+            specs.extend(with_role(follower_constraints, RuleRole::Voter, followers)?);
+        } else if followers > 0 {
             return Err(MIXED);
         }
-        parts.extend(with_role(self.get(O::LearnerConstraints), RuleRole::Learner, learners)?);
-        for part in &mut parts {
-            common.iter().try_for_each(|common| add(&mut part.constraints, common.clone()))?;
+
+        let learners = self.count(O::Learners);
+        specs.extend(with_role(self.get(O::LearnerConstraints), RuleRole::Learner, learners)?);
+
+        for spec in &mut specs {
+            for constraint in &common_constraints {
+                add(&mut spec.constraints, constraint.clone())?;
+            }
         }
-        Ok(parts)
+        Ok(specs)
     }
 }
 
@@ -232,36 +250,40 @@ impl PlacementPolicy {
 /// map, `count` must be 0 or their sum. TiDB: `NewRules`.
 fn with_role(text: &str, role: RuleRole, count: u64) -> Result<Vec<Part>, PolicyError> {
     let Some(map) = text.strip_prefix('{').and_then(|rest| rest.strip_suffix('}')) else {
-        return match count == 0 && !text.is_empty() {
-            true => Err(REPLICAS),
-            false => Ok(vec![Part { role, count, constraints: constraints(text)? }]),
-        };
+        if count == 0 && !text.is_empty() {
+            return Err(REPLICAS);
+        }
+        return Ok(vec![Part { role, count, constraints: constraints(text)? }]);
     };
-    let mut parts = Vec::new();
+
+    // Each entry of the map is `constraints: count`.
+    let mut specs = Vec::new();
     let mut rest = map.trim();
     while !rest.is_empty() {
         // A key with a comma in it is in quotation marks.
         let quote = rest.chars().next().filter(|first| ['"', '\''].contains(first));
-        let (key, after) = match quote {
+        let (key, after_key) = match quote {
             Some(quote) => rest[1..].split_once(quote).ok_or(FORMAT)?,
             None => rest.split_at(rest.find(':').ok_or(FORMAT)?),
         };
-        let after = after.trim_start().strip_prefix(':').ok_or(FORMAT)?;
-        let (number, next) = after.split_once(',').unwrap_or((after, ""));
-        let count: Option<u32> = number.trim().parse().ok().filter(|count| 0 < *count);
-        let count = count.ok_or(FORMAT)?.into();
-        let constraints = all_of(key.split(','))?;
-        parts.push(Part { role, count, constraints });
-        rest = next.trim_start();
+        let after_colon = after_key.trim_start().strip_prefix(':').ok_or(FORMAT)?;
+        let (value, next_entries) = after_colon.split_once(',').unwrap_or((after_colon, ""));
+        let entry_count: u32 = value.trim().parse().map_err(|_| FORMAT)?;
+        if entry_count == 0 {
+            return Err(FORMAT);
+        }
+        specs.push(Part { role, count: entry_count.into(), constraints: all_of(key.split(','))? });
+        rest = next_entries.trim_start();
     }
-    let sum: u64 = parts.iter().map(|part| part.count).sum();
-    match count == 0 || count == sum {
-        true => Ok(parts),
-        false => Err(REPLICAS),
+
+    let sum: u64 = specs.iter().map(|spec| spec.count).sum();
+    if count != 0 && count != sum {
+        return Err(REPLICAS);
     }
+    Ok(specs)
 }
 
-/// `[+zone=z1, -disk=hdd]`, or nothing.
+/// Parses `[+zone=z1, -disk=hdd]`. An empty text has no constraints.
 fn constraints(text: &str) -> Result<Vec<LabelConstraint>, PolicyError> {
     match text {
         "" => Ok(Vec::new()),
@@ -279,11 +301,16 @@ fn all_of<'a>(texts: impl Iterator<Item = &'a str>) -> Result<Vec<LabelConstrain
 
 /// Adds a constraint, unless no store could then meet all of them. TiDB: `Constraints.Add`.
 fn add(all: &mut Vec<LabelConstraint>, new: LabelConstraint) -> Result<(), PolicyError> {
-    let conflicts = |known: &LabelConstraint| match known.op == new.op {
-        true => new.op == LabelOp::In && known.values != new.values,
-        false => known.values == new.values,
+    let conflicts = |existing: &LabelConstraint| {
+        if existing.op == new.op {
+            // A label cannot have two values.
+            new.op == LabelOp::In && existing.values != new.values
+        } else {
+            // A value cannot be both required and forbidden.
+            existing.values == new.values
+        }
     };
-    if all.iter().any(|known| known.key == new.key && conflicts(known)) {
+    if all.iter().any(|existing| existing.key == new.key && conflicts(existing)) {
         return Err("conflicting label constraints");
     }
     if !all.contains(&new) {
@@ -292,58 +319,64 @@ fn add(all: &mut Vec<LabelConstraint>, new: LabelConstraint) -> Result<(), Polic
     Ok(())
 }
 
-/// The entries of `[a, "b"]`.
+/// Splits `[a, "b"]` into its entries, without quotation marks.
 fn list(text: &str) -> Result<Vec<&str>, PolicyError> {
     let inside = text.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')).ok_or(FORMAT)?;
-    let bare = inside.split(',').map(|entry| entry.trim().trim_matches(['"', '\'']));
-    Ok(bare.filter(|entry| !entry.is_empty()).collect())
+    let entries = inside.split(',').map(|entry| entry.trim().trim_matches(['"', '\'']));
+    Ok(entries.filter(|entry| !entry.is_empty()).collect())
 }
 
-/// `+zone=z1` or `-disk=hdd`.
+/// Parses `+zone=z1` or `-disk=hdd`. A constraint that requires TiFlash stores is not supported.
 fn constraint(text: &str) -> Result<LabelConstraint, PolicyError> {
     let text = text.trim();
     let ops = [('+', LabelOp::In), ('-', LabelOp::NotIn)];
-    let read = ops.into_iter().find_map(|(sign, op)| {
+    let parsed = ops.into_iter().find_map(|(sign, op)| {
         let (key, value) = text.strip_prefix(sign)?.split_once('=')?;
-        let (key, value) = (key.trim().to_owned(), value.trim().to_owned());
-        let is_whole = !key.is_empty() && !value.is_empty();
-        is_whole.then(|| LabelConstraint { key, op, values: vec![value] })
+        let key = key.trim().to_owned();
+        let value = value.trim().to_owned();
+        let is_complete = !key.is_empty() && !value.is_empty();
+        is_complete.then(|| LabelConstraint { key, op, values: vec![value] })
     });
-    let constraint = read.ok_or("label constraint should be in format '{+|-}key=value'")?;
-    match constraint == LabelConstraint::tiflash() {
-        true => Err("unsupported label constraint"),
-        false => Ok(constraint),
+    let constraint = parsed.ok_or("label constraint should be in format '{+|-}key=value'")?;
+    if constraint == LabelConstraint::tiflash() {
+        return Err("unsupported label constraint");
     }
+    Ok(constraint)
 }
 
-/// Joins the parts for the same stores and role. Where only the leader's stores can lead, it does
-/// not matter which of them does: leader and voters are one rule, then. TiDB: `Bundle.Tidy`.
-fn tidy(parts: Vec<Part>) -> Vec<Part> {
-    let mut parts = joined(parts);
-    let leader = parts.iter().find(|part| part.role == RuleRole::Leader).cloned();
-    if let Some(Part { constraints, .. }) = leader {
-        let is_there = |part: &Part| part.constraints == constraints;
-        if parts.iter().all(|part| is_there(part) || !part.role.allows_leader()) {
-            let voting = parts.iter_mut().filter(|part| part.role != RuleRole::Learner);
-            voting.filter(|part| is_there(part)).for_each(|part| part.role = RuleRole::Voter);
-            parts = joined(parts);
+/// Merges the specs with the same role and constraints. If only stores with the leader's
+/// constraints can lead, it does not matter which of them does, so the leader and those voters
+/// become one rule. TiDB: `Bundle.Tidy`.
+fn tidy(specs: Vec<Part>) -> Vec<Part> {
+    let mut specs = joined(specs);
+    let Some(leader) = specs.iter().find(|spec| spec.role == RuleRole::Leader).cloned() else {
+        return specs;
+    };
+    let is_with_leader = |spec: &Part| spec.constraints == leader.constraints;
+    if specs.iter().any(|spec| spec.role.allows_leader() && !is_with_leader(spec)) {
+        return specs;
+    }
+
+    for spec in &mut specs {
+        if spec.role != RuleRole::Learner && is_with_leader(spec) {
+            spec.role = RuleRole::Voter;
         }
     }
-    parts
+    joined(specs)
 }
 
 /// Merges the specs with the same role and constraints, and drops those without replicas.
-fn joined(parts: Vec<Part>) -> Vec<Part> {
-    let mut joined: Vec<Part> = Vec::new();
-    for part in parts.into_iter().filter(|part| 0 < part.count) {
-        let is_alike =
-            |known: &&mut Part| known.role == part.role && known.constraints == part.constraints;
-        match joined.iter_mut().find(is_alike) {
-            Some(known) => known.count += part.count,
-            None => joined.push(part),
+fn joined(specs: Vec<Part>) -> Vec<Part> {
+    let mut merged: Vec<Part> = Vec::new();
+    for spec in specs.into_iter().filter(|spec| 0 < spec.count) {
+        let is_equal =
+            |other: &&mut Part| other.role == spec.role && other.constraints == spec.constraints;
+        match merged.iter_mut().find(is_equal) {
+            Some(other) => other.count += spec.count,
+            None => merged.push(spec),
         }
     }
-    joined
+    merged
 }
 
 #[cfg(test)]

@@ -1,4 +1,5 @@
-//! Why a command was not carried out, in the words of the real tools where they have some.
+//! The reasons for which a command is refused. Their texts copy the errors of the real tools
+//! (pd-ctl, tikv-ctl, TiUP, TiDB) where those have one.
 
 use std::fmt;
 
@@ -18,31 +19,31 @@ use crate::proto::tiup::TiupFault;
 /// where it has one, and the page shows it unchanged.
 #[derive(Clone, PartialEq, Eq)]
 pub enum Refusal {
-    /// No such store in this cluster's world (machines that could be started or stopped).
+    /// The cluster has no machine with this store.
     UnknownStore(StoreId),
     /// The process is not running.
     StoreNotRunning(StoreId),
-    /// The process runs already.
+    /// The process is already running.
     StoreRunning(StoreId),
     /// A Tombstone or erased store may not come back: TiKV ends at once with this error.
     StoreBuried(StoreId),
     /// A disk can only be lost while its process is stopped.
     DiskInUse(StoreId),
-    /// A fault that makes no sense.
+    /// An invalid command to inject or remove a fault.
     Fault(FaultRefusal),
-    /// A machine does not become a store.
+    /// A store cannot be started or added.
     Start(StartFault),
-    /// PD is not there, or is there already.
+    /// PD is not in the state that the command needs.
     Pd(PdFault),
     /// PD does not accept a change of its configuration.
     Config(ConfigFault),
     /// No such table.
     UnknownTable(String),
-    /// A table that cannot be made, dropped or split.
+    /// TiDB refuses a statement on a table, a database or a placement policy.
     Table(TableFault),
-    /// More than one request a millisecond.
+    /// More than one request per millisecond.
     LoadTooHigh {
-        /// What was asked for: writes, reads or queries.
+        /// The kind of request: writes, reads or queries.
         what: &'static str,
         per_minute: u64,
     },
@@ -50,7 +51,7 @@ pub enum Refusal {
     NoStoreSpecified,
     /// PD: ErrUnsafeRecoveryIsRunning.
     RecoveryRunning,
-    /// pd-ctl of a release that cannot recover online: it knows no such command.
+    /// This release's pd-ctl has no command for online unsafe recovery.
     NoOnlineRecovery,
     /// pd-ctl 5.3 to 6.0 has the command, as an experiment that is not modelled.
     RecoveryNotModelled,
@@ -58,7 +59,7 @@ pub enum Refusal {
     NoAbort,
     /// pd-ctl of a release that does not have this flag yet.
     UnknownFlag(&'static str),
-    /// PD: ErrUnsafeRecoveryInvalidInput, there is nothing to abort.
+    /// PD: ErrUnsafeRecoveryInvalidInput, there is no recovery to abort.
     NoRecoveryRunning,
     /// PD: ErrUnsafeRecoveryInvalidInput, a store that PD has no record of.
     FailedStoreUnknown(StoreId),
@@ -78,11 +79,11 @@ pub enum Refusal {
     StoreDelete { store: StoreId, fault: StoreFault },
     /// PD's answer to `store cancel-delete`, as pd-ctl prints it.
     StoreCancelDelete { store: StoreId, fault: StoreFault },
-    /// PD cannot tell roles where placement rules are on, which is always.
+    /// `transfer-region` needs peer roles when placement rules are on, as they always are here.
     TransferRegionWithoutRoles,
     /// PD has no such region in its cache.
     RegionNotInPd(RegionId),
-    /// The same, as PD's HTTP interface says it to who wants the region deleted.
+    /// PD's HTTP API is asked to delete a region that is not in its cache.
     NoRegionToDelete(RegionId),
     /// PD: the region has no peer on the store.
     NoPeerOnStore { region: RegionId, store: StoreId },
@@ -103,7 +104,7 @@ pub enum Refusal {
     NotAdjacent,
     /// PD: the region has no voter on the store that is to lead it.
     NoVoterOnStore { region: RegionId, store: StoreId },
-    /// PD can make no operator of what was asked.
+    /// PD's operator builder rejects the requested change.
     CannotBuild { region: RegionId, fault: BuildFault },
     /// PD: ErrSchedulerExisted.
     SchedulerExists,
@@ -146,9 +147,9 @@ pub enum Refusal {
 pub enum DiskFault {
     /// The store runs, and has locked its disk.
     InUse,
-    /// Its disk is empty.
+    /// The store's disk is empty.
     NoData,
-    /// It is itself among the failed ones.
+    /// `remove-fail-stores`: the store itself is in the list of failed stores.
     IsFailed,
     NoRegion(RegionId),
     /// `recreate-region`: PD does not know the Region.
@@ -162,7 +163,7 @@ pub enum DiskFault {
     /// `tombstone`: the store has never had the Region.
     NoLocalState {
         region: RegionId,
-        /// With `--force`, the error has other words.
+        /// With `--force`, the error has another text.
         force: bool,
     },
     /// `tombstone`: the members that PD knows are no newer than the store's.
@@ -172,6 +173,7 @@ pub enum DiskFault {
 }
 
 impl DiskFault {
+    /// Writes the error as `tikv-ctl` prints it for the disk of `store`.
     fn write(self, f: &mut fmt::Formatter<'_>, store: StoreId) -> fmt::Result {
         match self {
             Self::InUse => write!(
@@ -209,7 +211,7 @@ impl DiskFault {
 const RECREATE: &str = "Debugger::recreate_region:";
 const REMOVE_FAIL_STORES: &str = "Debugger::remove_fail_stores:";
 
-/// Why PD can make no operator. PD: `pkg/schedule/operator/builder.go`.
+/// Why PD cannot build an operator. PD: `pkg/schedule/operator/builder.go`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BuildFault {
     /// PD knows no leader of the region.
@@ -219,21 +221,21 @@ pub enum BuildFault {
     NoVoterLeft,
     /// The peer that is to lead is down, or lacks data.
     Unhealthy(StoreId),
-    /// A peer that is to move has another one of its region in the way.
+    /// The target store already has a peer of the region.
     AlreadyThere {
-        /// Its role.
+        /// The role of the peer to add.
         role: PeerRole,
-        /// The other.
+        /// The existing peer.
         there: Peer,
     },
-    /// It is so already.
+    /// The region is already in the requested state.
     NoStep,
 }
 
 impl fmt::Display for BuildFault {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        /// As protobuf prints a role; a voter's is the default.
-        fn role(role: PeerRole) -> String {
+        /// The role as protobuf prints it. `Voter` is the default value, which protobuf omits.
+        fn role_field(role: PeerRole) -> String {
             let name = role.name();
             if role == PeerRole::Voter { String::new() } else { format!("role:{name} ") }
         }
@@ -244,10 +246,11 @@ impl fmt::Display for BuildFault {
             }
             Self::NoVoterLeft => f.write_str("cannot create operator: target peers have no voter"),
             Self::Unhealthy(store) => write!(f, "cannot transfer leader to {store}: unhealthy"),
-            Self::AlreadyThere { role: new, there } => {
-                let (store, new, old) = (there.store, role(*new), role(there.role));
-                write!(f, "cannot add peer store_id:{store} {new}: already have peer ")?;
-                write!(f, "id:{} store_id:{store} {old}", there.id)
+            Self::AlreadyThere { role, there: existing } => {
+                let store = existing.store;
+                write!(f, "cannot add peer store_id:{store} {}: ", role_field(*role))?;
+                write!(f, "already have peer id:{} store_id:{store} ", existing.id)?;
+                f.write_str(&role_field(existing.role))
             }
             Self::NoStep => f.write_str("no operator step is built"),
         }
@@ -255,10 +258,11 @@ impl fmt::Display for BuildFault {
 }
 
 impl Refusal {
-    /// The text as a release words it. Up to 7.3 these errors have no name in PD.
+    /// The error text as a release of PD words it. Up to 7.3, some errors lack their
+    /// `[PD:…:Err…]` prefix.
     pub fn text(&self, words: AnswerWords) -> String {
         let text = self.to_string();
-        let is_named_later = matches!(
+        let is_bare_in_old_releases = matches!(
             self,
             Self::StoreCancelDelete { fault: StoreFault::NotFound, .. }
                 | Self::NoStoreToLimit(_)
@@ -268,7 +272,7 @@ impl Refusal {
                 | Self::NotAdjacent
         );
         match words {
-            AnswerWords::Bare if is_named_later => without_name(&text),
+            AnswerWords::Bare if is_bare_in_old_releases => without_name(&text),
             AnswerWords::Bare | AnswerWords::StrayQuote | AnswerWords::Full => text,
         }
     }
@@ -284,17 +288,18 @@ fn region_not_found(region: RegionId) -> String {
     format!("[PD:region:ErrRegionNotFound]region {region} not found")
 }
 
-/// An error of PD without its name: `region 7 not found` of
-/// `[PD:region:ErrRegionNotFound]region 7 not found`.
+/// Removes the name from an error of PD: `[PD:region:ErrRegionNotFound]region 7 not found` becomes
+/// `region 7 not found`.
 pub fn without_name(text: &str) -> String {
-    let parts = text.split_once("[PD:").and_then(|(before, rest)| {
-        let (_, after) = rest.split_once(']')?;
-        Some(format!("{before}{after}"))
-    });
-    parts.unwrap_or_else(|| text.to_owned())
+    if let Some((before, rest)) = text.split_once("[PD:")
+        && let Some((_name, after)) = rest.split_once(']')
+    {
+        return format!("{before}{after}");
+    }
+    text.to_owned()
 }
 
-/// As people read it, so that the page needs no second text for each.
+/// The same text as `Display`, so that each refusal needs only one.
 impl fmt::Debug for Refusal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         fmt::Display::fmt(self, f)
@@ -434,7 +439,7 @@ const NO_ROLES: &str =
     "transfer region without peer role is not supported when placement rules enabled";
 const INVALID_INPUT: &str = "[PD:unsaferecovery:ErrUnsafeRecoveryInvalidInput]invalid input";
 
-/// pd-ctl's rendering of an HTTP answer of PD that is not a success.
+/// Writes an HTTP error response of PD as pd-ctl prints it.
 fn failed(f: &mut fmt::Formatter<'_>, status: u16, body: fmt::Arguments<'_>) -> fmt::Result {
     write!(f, "Failed! [{status}] \"{body}\"")
 }
@@ -443,12 +448,15 @@ fn recovery_in_progress(f: &mut fmt::Formatter<'_>, region: RegionId) -> fmt::Re
     write!(f, "region {region} is in the recovery progress")
 }
 
-fn too_often(f: &mut fmt::Formatter<'_>, what: &str, per_minute: u64) -> fmt::Result {
-    write!(f, "{per_minute} {what} a minute and region are too many; at most {MAX_PER_MINUTE}")
+fn too_often(f: &mut fmt::Formatter<'_>, request_kind: &str, per_minute: u64) -> fmt::Result {
+    write!(
+        f,
+        "{per_minute} {request_kind} a minute and region are too many; at most {MAX_PER_MINUTE}"
+    )
 }
 
-fn invalid_input(f: &mut fmt::Formatter<'_>, store: StoreId, why: &str) -> fmt::Result {
-    failed(f, 500, format_args!("{INVALID_INPUT} store {store} {why}"))
+fn invalid_input(f: &mut fmt::Formatter<'_>, store: StoreId, reason: &str) -> fmt::Result {
+    failed(f, 500, format_args!("{INVALID_INPUT} store {store} {reason}"))
 }
 
 fn tombstones_hold_regions(f: &mut fmt::Formatter<'_>, stores: &[StoreId]) -> fmt::Result {
@@ -456,42 +464,42 @@ fn tombstones_hold_regions(f: &mut fmt::Formatter<'_>, stores: &[StoreId]) -> fm
     write!(f, "Failed to remove tombstone store [500] \"failed stores: {}\"", stores.join(", "))
 }
 
-/// Why PD cannot be asked, or not be started.
+/// Why a request to PD fails, or why PD cannot be started, stopped or recovered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PdFault {
-    /// It has no leader: pd-ctl's rendering of a 503.
+    /// PD has no leader, and answers 503.
     NoLeader,
-    /// Its processes do not run: pd-ctl's rendering of a failed connect.
+    /// PD's processes are stopped, so pd-ctl cannot connect.
     Stopped,
-    /// Its processes run already: their ports and directories are taken.
+    /// PD's processes are already running: their ports and directories are taken.
     Running,
     MemberRunning(PdMemberId),
     MemberStopped(PdMemberId),
-    /// It has been removed, or was never added.
+    /// The member has been removed, or was never added.
     NoSuchMember(PdMemberId),
     /// `member delete` names none of PD's members.
     NoMemberToDelete(MemberKey),
-    /// Without this member, those that run would be no majority. etcd: `mayRemoveMember`.
+    /// Without this member, the running members would be no majority. etcd: `mayRemoveMember`.
     MemberNeeded(MemberKey),
-    /// TiDB's error where it reaches no PD.
+    /// TiDB cannot reach PD.
     UnreachableFromTidb,
-    /// Its disks can only be lost while its processes are stopped.
+    /// PD's disks can only be lost while its processes are stopped.
     DisksInUse,
     /// PD: ErrNotBootstrapped, a new PD that no store has joined.
     NotBootstrapped,
-    /// It has the identity of another cluster than the stores here.
+    /// PD has another cluster ID than the stores.
     OtherCluster,
-    /// pd-recover's answer where there is something on PD's disks; and, by a slip of the tool,
-    /// where `--from-old-member` finds nothing there.
+    /// pd-recover's answer if PD's disks are not empty. By a slip of the tool, it is also the
+    /// answer if `--from-old-member` finds them empty.
     AlreadyBootstrapped,
-    /// `--alloc-id` would let PD hand out ids a second time, which the model does not follow.
+    /// `--alloc-id` would let PD hand out IDs a second time, which is not modelled.
     AllocIdTooSmall {
         /// The largest id that was handed out.
         least: u64,
     },
 }
 
-/// An error of etcd as `member delete` prints it. PD: `etcdutil.go:RemoveEtcdMember`.
+/// Writes an error of etcd as `member delete` prints it. PD: `etcdutil.go:RemoveEtcdMember`.
 fn not_deleted(f: &mut fmt::Formatter<'_>, key: MemberKey, error: &str) -> fmt::Result {
     let member = match key {
         MemberKey::Name(id) => id.name(),
@@ -539,7 +547,7 @@ const NOT_BOOTSTRAPPED: &str = "Failed! [500] \"[PD:cluster:ErrNotBootstrapped]T
                                 bootstrapped, please start TiKV first\"";
 const OTHER_CLUSTER: &str = "PD has another cluster's id, so that no store speaks to it";
 
-/// Why a machine does not become a store.
+/// Why a store cannot be started or added.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum StartFault {
     /// Its disk has a Region whose voters were all removed.
@@ -552,26 +560,26 @@ pub enum StartFault {
     DuplicatedAddress {
         store: StoreId,
         address: String,
-        /// Who has the address.
+        /// The store that has registered the address.
         by: StoreId,
         is_offline: bool,
     },
     /// PD: the labels do not pass `strictly-match-label`.
     Labels(ConfigFault),
-    /// Another process listens there already.
+    /// Another store's process already listens on the address.
     AddressInUse { address: String, by: StoreId },
-    /// A store of this id is there already, or was.
+    /// A store with this ID exists, or existed.
     Exists(StoreId),
-    /// PD is that of another cluster.
+    /// PD belongs to another cluster.
     ClusterIdMismatch {
-        /// On the store's disk.
+        /// The cluster ID on the store's disk.
         local: u64,
-        /// PD's.
+        /// PD's cluster ID.
         remote: u64,
     },
-    /// An empty store would found a cluster of its own on a new PD.
+    /// An empty store would bootstrap a new cluster on a new PD.
     WouldBootstrap(StoreId),
-    /// The store lost its disk, and its machine has started as another one.
+    /// The store lost its disk, and its machine has started as another store.
     Replaced {
         /// The id that is gone with the disk.
         store: StoreId,
@@ -581,8 +589,8 @@ pub enum StartFault {
 }
 
 impl From<StartFault> for Refusal {
-    fn from(fault: StartFault) -> Refusal {
-        Refusal::Start(fault)
+    fn from(error: StartFault) -> Refusal {
+        Refusal::Start(error)
     }
 }
 
@@ -618,25 +626,25 @@ impl fmt::Display for StartFault {
     }
 }
 
-/// The least rows of a region of `BETWEEN`. TiDB: `minRegionStepValue`.
+/// The minimum number of rows per region in `SPLIT TABLE … BETWEEN`. TiDB: `minRegionStepValue`.
 pub(crate) const LEAST_STEP: u64 = 1_000;
-/// The most regions of `BETWEEN`. TiDB: `split-region-max-num`.
+/// The maximum number of regions in `SPLIT TABLE … BETWEEN`. TiDB: `split-region-max-num`.
 pub(crate) const MOST_REGIONS: u64 = 1_000;
 
-/// Why a table is not made, dropped or split. The text is TiDB's.
+/// Why TiDB refuses a statement on a table, a database or a placement policy. The text is TiDB's.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TableFault {
-    /// There is a table of this name.
+    /// A table of this name already exists.
     Exists(String),
     /// A table is named without its database, before any `USE`.
     NoDatabase,
-    /// There is none to drop.
+    /// The table to drop does not exist.
     Unknown(String),
     /// There is no such database.
     UnknownSchema(String),
-    /// There is a database of this name.
+    /// A database of this name already exists.
     SchemaExists(String),
-    /// `BETWEEN` goes backwards, or nowhere.
+    /// The lower bound of `BETWEEN` is not below the upper bound.
     NotAscending {
         lower: i64,
         /// The row after the last.
@@ -647,23 +655,23 @@ pub enum TableFault {
         /// How many rows each would have.
         step: u64,
     },
-    /// More regions than TiDB makes at once.
+    /// More regions than TiDB creates in one statement.
     TooManyRegions,
-    /// No region at all.
+    /// `REGIONS 0`.
     NoRegions,
-    /// There is a placement policy of this name.
+    /// A placement policy of this name already exists.
     PolicyExists(String),
-    /// There is none.
+    /// There is no such placement policy.
     UnknownPolicy(String),
-    /// A table has it.
+    /// The policy to drop is still used by a table.
     PolicyInUse(String),
-    /// Its options are wrong.
+    /// The policy's options are invalid.
     Policy(PolicyError),
 }
 
 impl From<TableFault> for Refusal {
-    fn from(fault: TableFault) -> Refusal {
-        Refusal::Table(fault)
+    fn from(error: TableFault) -> Refusal {
+        Refusal::Table(error)
     }
 }
 
@@ -709,7 +717,7 @@ impl fmt::Display for TableFault {
     }
 }
 
-/// Why PD leaves a store in the state it has.
+/// Why PD refuses `store delete` or `store cancel-delete`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StoreFault {
     /// PD: ErrStoreNotFound.
@@ -718,7 +726,7 @@ pub enum StoreFault {
     Removed,
     /// PD: ErrStoreDestroyed, it was deleted with `force`.
     Destroyed,
-    /// Nothing is to be cancelled: it is Up or a Tombstone.
+    /// There is no deletion to cancel: the store is Up or a Tombstone.
     NotOffline,
     /// PD: ErrStoresNotEnough.
     NotEnough {
@@ -727,14 +735,15 @@ pub enum StoreFault {
         /// `max-replicas`.
         need: u64,
     },
-    /// PD: ErrNoStoreForRegionLeader, `evict-leader-scheduler` keeps leaders off all that are left.
+    /// PD: ErrNoStoreForRegionLeader, `evict-leader-scheduler` is set on all remaining stores.
     NoLeaderStore,
 }
 
 impl StoreFault {
-    /// The status and body of PD's answer. PD: `server/api/store.go:responseStoreErr`.
-    fn write(self, f: &mut fmt::Formatter<'_>, what: &str, store: StoreId) -> fmt::Result {
-        write!(f, "Failed to {what} store {store}: ")?;
+    /// Writes pd-ctl's message for a failed `action`, with the status and body of PD's answer.
+    /// PD: `server/api/store.go:responseStoreErr`.
+    fn write(self, f: &mut fmt::Formatter<'_>, action: &str, store: StoreId) -> fmt::Result {
+        write!(f, "Failed to {action} store {store}: ")?;
         match self {
             StoreFault::NotFound => {
                 write!(f, "[404] \"[PD:core:ErrStoreNotFound]store {store} not found\"")

@@ -1,13 +1,14 @@
-//! The modes and states of PD's replication over data centres, as commands and heartbeats carry
-//! them. PD's part is in `pd::replication`, TiKV's in `raftstore::replication`.
+//! The modes and states of replication across data centres, as commands and heartbeats carry them.
+//! DR Auto-Sync replicates between a primary data centre and one for disaster recovery (DR).
+//! PD's part is in `pd::replication`, TiKV's in `raftstore::replication`.
 
 use crate::base::ids::{EventId, StoreId};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ReplicationMode {
-    /// A majority decides, wherever it is.
+    /// Any majority of the voters commits a write.
     Majority,
-    /// See the module.
+    /// While both data centres are up, a write must reach both.
     DrAutoSync,
 }
 
@@ -21,15 +22,16 @@ impl ReplicationMode {
     }
 }
 
+/// The state of DR Auto-Sync.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum DrState {
-    /// Both data centres have everything.
+    /// Both data centres have every committed write.
     Sync,
-    /// The second one is lost; the stores of the first are being informed.
+    /// The DR data centre is lost; PD is informing the stores of the primary one.
     AsyncWait,
-    /// The first one goes on alone.
+    /// The primary data centre commits alone.
     Async,
-    /// The second one is back and catches up.
+    /// The DR data centre is back and catches up.
     SyncRecover,
 }
 
@@ -45,15 +47,16 @@ impl DrState {
     }
 }
 
-/// What PD tells every store with its heartbeat. kvproto: `replication_modepb.DRAutoSync`.
+/// The DR Auto-Sync state in PD's answer to every store heartbeat.
+/// kvproto: `replication_modepb.DRAutoSync`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DrStatus {
     pub state: DrState,
-    /// Tells this state from every earlier one.
+    /// Distinguishes this state from every earlier one.
     pub state_id: u64,
     /// The label that tells the data centres apart.
     pub label_key: String,
-    /// The stores that may be talked to; empty for all.
+    /// The stores that may be sent Raft messages; empty means all.
     pub available_stores: Vec<StoreId>,
     pub cause: EventId,
 }
@@ -65,13 +68,13 @@ pub enum ReplicationOption {
     Mode(ReplicationMode),
     /// `… dr-auto-sync label-key zone`: the label that tells the data centres apart.
     LabelKey(String),
-    /// `… primary dc1`: its value in the first.
+    /// `… primary dc1`: the label's value in the primary data centre.
     Primary(String),
-    /// `… dr dc2`: its value in the second.
+    /// `… dr dc2`: the label's value in the DR data centre.
     Dr(String),
-    /// `… primary-replicas 2`: voters of a region in the first.
+    /// `… primary-replicas 2`: a region's voters in the primary data centre.
     PrimaryReplicas(u64),
-    /// `… dr-replicas 1`: voters of a region in the second.
+    /// `… dr-replicas 1`: a region's voters in the DR data centre.
     DrReplicas(u64),
     /// `… wait-store-timeout 60s`: how many milliseconds a store may be silent.
     WaitStoreTimeout(u64),

@@ -1,4 +1,4 @@
-//! What clients ask of regions and tables, and how it may fail.
+//! Client requests to regions and tables, and the errors with which they may fail.
 
 use std::fmt;
 
@@ -8,7 +8,7 @@ use crate::base::region::Peer;
 /// How long a client waits for an answer. client-go: `ReadTimeoutShort`.
 pub(crate) const PATIENCE_MS: u64 = 30 * SECOND;
 
-/// What clients want of a region.
+/// The kind of a client's request to a region.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum RequestKind {
     /// A write: a proposal, acknowledged when its leader has applied it.
@@ -23,8 +23,8 @@ impl RequestKind {
 
 macro_rules! outcomes {
     ($($(#[$doc:meta])* $name:ident),* $(,)?) => {
-        /// What became of one try of a request, by the name of kvproto's `errorpb` where it is an
-        /// error of TiKV's.
+        /// The result of one attempt of a request. TiKV's errors have their names from kvproto's
+        /// `errorpb`.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
         pub enum RequestOutcome { $($(#[$doc])* $name),* }
 
@@ -40,23 +40,23 @@ macro_rules! outcomes {
 
 outcomes! {
     Answered,
-    /// The peer does not lead, and says who does.
+    /// The peer is not the leader, and names the leader.
     NotLeader,
-    /// The peer does not lead and knows nobody who does (NotLeader without a leader).
+    /// The peer is not the leader and knows of none (NotLeader without a leader).
     NoLeader,
     /// The region's range has changed.
     EpochNotMatch,
     /// The store has no peer of the region.
     RegionNotFound,
-    /// Unsafe recovery has the region.
+    /// The region is under unsafe recovery.
     RecoveryInProgress,
     /// The region is being merged and takes no writes.
     ProposalInMergingMode,
-    /// The store does not answer a connect, or its process ended with the request.
+    /// The store accepts no connection, or its process ended during the request.
     StoreNotReachable,
     /// No answer within 30 s.
     TimedOut,
-    /// The leader stepped down before the write was applied: it may or may not be there later.
+    /// The leader stepped down before the write was applied, so its fate is unknown.
     StaleCommand,
     /// PD's cache has no region for the key, or PD has no leader.
     RegionUnknown,
@@ -73,22 +73,23 @@ pub(crate) enum RequestError {
     RegionNotFound,
     /// Another peer leads.
     NotLeader(Peer),
-    /// The peer does not lead and knows nobody who does.
+    /// The peer is not the leader and knows of none.
     NoLeader,
     /// The region's range has changed.
     EpochNotMatch,
-    /// The peer is on its way to force leader, or is one.
+    /// The peer is a force leader, or is becoming one.
     RecoveryInProgress,
     Merging,
     /// The leader's disk is full, or the disks of too many followers are.
     DiskFull,
     /// No process listens at the store's address.
     StoreNotReachable,
-    /// The store takes the request and says nothing.
+    /// The store accepts the request and never answers.
     TimedOut,
 }
 
 impl RequestError {
+    /// The outcome under which the client's statistics count this error.
     pub(crate) fn outcome(self) -> RequestOutcome {
         match self {
             RequestError::RegionNotFound => RequestOutcome::RegionNotFound,
@@ -103,8 +104,8 @@ impl RequestError {
         }
     }
 
-    /// The error of a statement whose last try ends so. client-go stops asking a store that refuses
-    /// connections, and then runs out of tries for the Region.
+    /// TiDB's error for a statement whose last attempt fails with this error. client-go stops
+    /// asking a store that refuses connections, and then runs out of retries for the Region.
     pub(crate) fn in_sql(self) -> SqlError {
         match self {
             RequestError::RegionNotFound
@@ -120,11 +121,12 @@ impl RequestError {
     }
 }
 
+/// The engine from which a query reads a table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ReadFrom {
     /// The leaders of the table's regions.
     TiKv,
-    /// Its TiFlash learners.
+    /// The table's TiFlash learners.
     TiFlash,
 }
 
@@ -134,7 +136,7 @@ pub enum ReadFrom {
 pub enum SqlError {
     /// PD gives no timestamp, or does not tell where a key is.
     PdServerTimeout,
-    /// A region's leader takes the request and says nothing.
+    /// A region's leader accepts the request and never answers.
     TikvServerTimeout,
     /// No leader of a region can answer.
     RegionUnavailable,

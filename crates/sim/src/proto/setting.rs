@@ -10,17 +10,18 @@ pub const ONE: u64 = 1_000;
 /// A setting and its new value: `pd-ctl config set …`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Setting {
-    /// `max-store-down-time`, in milliseconds: after so much silence PD repairs around a store.
+    /// `max-store-down-time`, in milliseconds: PD replaces the replicas of a store that has been
+    /// silent for this long.
     MaxStoreDownTime(u64),
     /// `max-merge-region-size`, in MiB: PD merges regions up to this size into a neighbour; 0
     /// merges none.
     MaxMergeRegionSize(u64),
-    /// `max-merge-region-keys`: nor does PD merge what has more keys; 0 stands for ten thousand a
+    /// `max-merge-region-keys`: PD merges no region with more keys; 0 stands for ten thousand per
     /// MiB of `max-merge-region-size`.
     MaxMergeRegionKeys(u64),
-    /// `split-merge-interval`, in milliseconds: what was split is not merged for so long.
+    /// `split-merge-interval`, in milliseconds: a region is not merged for this long after a split.
     SplitMergeInterval(u64),
-    /// `merge-schedule-limit`: PD merges so many regions at a time; 0 merges none.
+    /// `merge-schedule-limit`: how many regions PD merges at a time; 0 merges none.
     MergeScheduleLimit(u64),
     /// `leader-schedule-limit`: how many leaders the schedulers transfer at a time.
     LeaderScheduleLimit(u64),
@@ -67,8 +68,8 @@ pub struct ScheduleConfig {
     pub strictly_match_label: bool,
 }
 
-/// PD's defaults, but for the size up to which it merges: that is 20 MiB, and 54 since 8.4. Here no
-/// region is merged unless an operator asks for it.
+/// PD's defaults, except for `max-merge-region-size` (20 MiB, and 54 since 8.4). Here it is 0, so
+/// that no region is merged unless a user asks for it.
 impl Default for ScheduleConfig {
     fn default() -> ScheduleConfig {
         ScheduleConfig {
@@ -105,7 +106,8 @@ impl ScheduleConfig {
         }
     }
 
-    /// Folds the limits of scheduling and of labels into the fingerprint, if any was changed.
+    /// Passes the schedule limits, `low-space-ratio` and `strictly-match-label` to `fold`, for the
+    /// cluster's fingerprint. Default values add nothing.
     pub(crate) fn digest_limits(&self, fold: &mut impl FnMut(u64)) {
         let limits = |config: &ScheduleConfig| {
             [

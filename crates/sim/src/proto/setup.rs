@@ -1,5 +1,5 @@
-//! What a cluster is made of when a run begins: not only a fresh one, but any given stores,
-//! regions, epochs, peers and tombstones.
+//! The initial state of a simulated cluster. It need not be a fresh cluster: a setup can describe
+//! any stores, regions, epochs, peers and tombstones.
 
 use crate::base::sorted::{Order, SortedMap, SortedSet};
 
@@ -8,6 +8,9 @@ use crate::base::ids::{PdMemberId, PeerId, RegionId, StoreId, TableId};
 use crate::base::region::{PeerRole, Region};
 use crate::base::store::{Engine, StoreMeta, StoreState};
 
+/// The interval of store heartbeats, which a heartbeat phase must stay below.
+const HEARTBEAT_PHASE_LIMIT_MS: u64 = 10_000;
+
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Setup {
     pub stores: Vec<StoreSetup>,
@@ -15,11 +18,11 @@ pub struct Setup {
     pub tables: Vec<TableSetup>,
     /// PD's `max-replicas`: the count of the default placement rule.
     pub max_replicas: u64,
-    /// Cores of each TiKV's machine, which decide how many connections two stores keep from 8.5.4
-    /// on; 0 if nobody cares. With fewer than 16 there is one, as on the machines of tikv#18440.
+    /// The cores of each TiKV machine; 0 if unspecified. From 8.5.4 on, they decide how many
+    /// connections two stores keep: one with fewer than 16, as on the machines of tikv#18440.
     pub cores: u64,
-    /// TiKV's `raftstore.raft-log-gc-count-limit`, if it is set: after so many entries a leader
-    /// cuts its log although a member lacks them, which then needs a snapshot.
+    /// TiKV's `raftstore.raft-log-gc-count-limit`, if it is set: at this many entries a leader
+    /// compacts its log even if a member lacks them, which then needs a snapshot.
     pub raft_log_gc_count_limit: Option<u64>,
     /// The capacities of disks. Other stores have [`Setup::default_capacity_mib`].
     pub capacities_mib: SortedMap<StoreId, u64>,
@@ -30,9 +33,9 @@ pub struct Setup {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StoreSetup {
     pub meta: StoreMeta,
-    /// PD's record of it.
+    /// The store's state in PD.
     pub state: StoreState,
-    /// Whether its process runs. One that does not was last heard from long ago.
+    /// Whether its process runs. A stopped store was last heard from long ago.
     pub running: bool,
     /// When it sends its first store heartbeat, in milliseconds below 10,000; drawn from the seed
     /// where absent. Then every 10 s.
@@ -51,8 +54,8 @@ pub struct RegionSetup {
     pub missing: SortedSet<StoreId>,
     /// Peers that were destroyed here earlier: the store's disk remembers the id.
     pub tombstones: SortedMap<StoreId, PeerId>,
-    /// How many writes the peers on these stores have in their logs that the others lack. Those
-    /// that a quorum has were committed, and their clients answered.
+    /// How many extra writes the peers on these stores have in their logs. The writes that a quorum
+    /// has count as committed and acknowledged to their clients.
     pub ahead: SortedMap<StoreId, u64>,
     pub size_mib: u64,
 }
@@ -96,6 +99,7 @@ impl RegionSetup {
     /// How many of the writes in [`RegionSetup::ahead`] are committed: a majority of the voters has
     /// them, in a joint state a majority of both configurations.
     pub fn committed(&self) -> u64 {
+        // Each configuration of a joint state leaves out one of the two transitional roles.
         let committed_without = |left_out: PeerRole| {
             let voters = self.region.peers.iter().filter(|peer| match peer.role {
                 PeerRole::Voter => true,
@@ -104,6 +108,7 @@ impl RegionSetup {
             });
             let writes = voters.map(|voter| self.ahead.get(&voter.store).copied().unwrap_or(0));
             let mut writes: Vec<u64> = writes.collect();
+            // In descending order, a majority has at least as many writes as the middle voter.
             writes.order_by(|a, b| b.cmp(a));
             writes.get(writes.len() / 2).copied().unwrap_or(0)
         };
@@ -119,10 +124,10 @@ impl Setup {
         (2 * data_mib).next_power_of_two().max(TIB)
     }
 
-    /// Whether a cluster can be built of this.
+    /// Checks that a cluster can be built from this setup.
     ///
     /// # Errors
-    /// The first thing that is wrong.
+    /// The first problem found.
     pub fn check(&self) -> Result<(), SetupError> {
         if self.max_replicas == 0 {
             return Err(SetupError::NoReplicas);
@@ -132,6 +137,7 @@ impl Setup {
         }
         self.check_stores()?;
         self.check_tables()?;
+
         let mut ids = SortedSet::new();
         let mut peers = SortedSet::new();
         for setup in &self.regions {
@@ -148,6 +154,7 @@ impl Setup {
         self.check_ranges()
     }
 
+    /// Checks for duplicate IDs and addresses. A Tombstone's address may be in use again.
     fn check_stores(&self) -> Result<(), SetupError> {
         let mut ids = SortedSet::new();
         let mut addresses = SortedMap::new();
@@ -156,7 +163,7 @@ impl Setup {
             if !ids.insert(id) {
                 return Err(SetupError::DuplicateStore(id));
             }
-            if 10_000 <= store.heartbeat_phase_ms.unwrap_or(0) {
+            if store.heartbeat_phase_ms.unwrap_or(0) >= HEARTBEAT_PHASE_LIMIT_MS {
                 return Err(SetupError::HeartbeatPhase(id));
             }
             if store.state != StoreState::Tombstone
@@ -179,11 +186,13 @@ impl Setup {
         Ok(())
     }
 
+    /// Checks one region's key range, members and initial leader.
     fn check_region(&self, setup: &RegionSetup) -> Result<(), SetupError> {
         let region = &setup.region;
         if !region.end.is_empty() && region.end <= region.start {
             return Err(SetupError::EmptyRange(region.id));
         }
+
         let mut stores = SortedSet::new();
         for peer in &region.peers {
             if !stores.insert(peer.store) {
@@ -194,23 +203,26 @@ impl Setup {
                 return Err(SetupError::VoterOnTiFlash(region.id, peer.store));
             }
         }
+
         if !region.peers.iter().any(|peer| peer.role != PeerRole::Learner) {
             return Err(SetupError::NoVoter(region.id));
         }
-        match setup.leader {
-            Some(store) if !self.can_lead(setup, store) => {
-                Err(SetupError::LeaderCannotLead(region.id, store))
-            }
-            Some(_) | None => Ok(()),
+        if let Some(store) = setup.leader
+            && !self.can_lead(setup, store)
+        {
+            return Err(SetupError::LeaderCannotLead(region.id, store));
         }
+        Ok(())
     }
 
     fn can_lead(&self, setup: &RegionSetup, store: StoreId) -> bool {
-        let is_voter = setup.region.peer_on(store).is_some_and(|p| p.role != PeerRole::Learner);
-        let is_there = !setup.missing.contains(&store) && !setup.tombstones.contains_key(&store);
-        is_voter && is_there && self.store(store).is_some_and(|store| store.running)
+        let is_voter =
+            setup.region.peer_on(store).is_some_and(|peer| peer.role != PeerRole::Learner);
+        let has_data = !setup.missing.contains(&store) && !setup.tombstones.contains_key(&store);
+        is_voter && has_data && self.store(store).is_some_and(|store| store.running)
     }
 
+    /// Checks that no two regions overlap.
     fn check_ranges(&self) -> Result<(), SetupError> {
         let mut regions: Vec<&Region> = self.regions.iter().map(|setup| &setup.region).collect();
         regions.order_by(|a, b| a.start.cmp(&b.start).then(a.id.cmp(&b.id)));

@@ -28,6 +28,7 @@ impl Command {
         TiupAction::Upgrade(release, Rolling::default()).on(Nodes::All)
     }
 
+    /// The target release, if this is `tiup cluster upgrade`.
     pub fn upgraded_to(&self) -> Option<Release> {
         let Command::Tiup(TiupCommand { action: TiupAction::Upgrade(release, _), .. }) = self
         else {
@@ -41,13 +42,13 @@ impl Command {
 pub enum TiupAction {
     /// Stops TiFlash, TiKV and PD, in this order.
     Stop,
-    /// Starts them in the opposite order.
+    /// Starts PD, TiKV and TiFlash, in this order.
     Start,
     /// Stops all selected nodes, and then starts them. No leader is evicted.
     Restart,
     /// Restarts one node after the other.
     Reload(Rolling),
-    /// The same, into another release.
+    /// Restarts one node after the other, into another release.
     Upgrade(Release, Rolling),
     /// Asks PD to take stores offline. Members of PD are deleted and destroyed at once.
     ScaleIn {
@@ -66,11 +67,12 @@ pub enum TiupAction {
 }
 
 impl TiupAction {
-    /// The command that applies it to these nodes.
+    /// The command that applies this action to `nodes`.
     pub fn on(self, nodes: Nodes) -> Command {
         TiupCommand { action: self, nodes }.into()
     }
 
+    /// The subcommand of `tiup cluster`.
     pub fn name(&self) -> &'static str {
         match self {
             Self::Stop => "stop",
@@ -84,6 +86,7 @@ impl TiupAction {
         }
     }
 
+    /// Whether the command has `--force`.
     pub fn is_forced(&self) -> bool {
         match self {
             Self::Reload(rolling) | Self::Upgrade(_, rolling) => rolling.force,
@@ -100,7 +103,7 @@ impl TiupAction {
 pub struct Rolling {
     /// `--force`: evicts no leaders, and goes on after errors.
     pub force: bool,
-    /// `--transfer-timeout`: seconds after which a store is restarted with its leaders.
+    /// `--transfer-timeout`: seconds after which a store is restarted even if it still has leaders.
     pub transfer_timeout_s: u64,
     /// `reload --skip-restart` or `upgrade --offline`: only files are replaced.
     pub skip_restart: bool,
@@ -152,6 +155,7 @@ impl Role {
     }
 }
 
+/// The nodes that a TiUP command selects with `-N` (node IDs) and `-R` (roles).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Nodes {
     All,
@@ -181,6 +185,7 @@ impl Nodes {
             && (ids.is_empty() || ids.iter().any(|id| has_id(id)))
     }
 
+    /// Whether any member of PD is selected.
     pub fn includes_pd(&self) -> bool {
         self.includes(Role::Pd, is_pd)
     }
@@ -210,6 +215,7 @@ pub fn is_whole_pd(id: &str) -> bool {
     is_pd(id) && !id.starts_with("pd-")
 }
 
+/// Splits `host:port`. The port is empty if the address has none.
 pub fn host_and_port(address: &str) -> (&str, &str) {
     address.rsplit_once(':').unwrap_or((address, ""))
 }
@@ -225,7 +231,7 @@ pub fn node_id(engine: Engine, address: &str) -> String {
     }
 }
 
-/// An error of TiUP's own.
+/// An error that TiUP itself reports.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TiupFault {
     /// SSH does not reach this host.
@@ -236,7 +242,7 @@ pub enum TiupFault {
     LastTikv,
     /// `scale-in` would leave no member of PD.
     LastPd,
-    /// `scale-out` names an address that a node has already.
+    /// `scale-out` names an address that another node already has.
     PortConflict(Role, String),
     /// The TiKV on this host serves no metrics, from which TiUP counts its leaders.
     NoLeaderCount(String),
@@ -244,15 +250,15 @@ pub enum TiupFault {
     NoStore(String),
     /// The node with this ID did not open its port.
     StartTimeout(String),
-    /// `upgrade --offline` of a cluster that runs.
+    /// `upgrade --offline` while the cluster is running.
     NotStopped,
     /// Too many commands run at once for the simulation.
     Busy,
 }
 
 impl From<TiupFault> for Refusal {
-    fn from(fault: TiupFault) -> Refusal {
-        Refusal::Tiup(fault)
+    fn from(error: TiupFault) -> Refusal {
+        Refusal::Tiup(error)
     }
 }
 
@@ -274,8 +280,8 @@ impl fmt::Display for TiupFault {
                     Role::Tiflash => "flash_service_port",
                     Role::Tidb | Role::Tikv => "port",
                 };
-                let place = format!("{}_servers:{host}.{field}", role.name());
-                format!("port conflict for '{port}' between '{place}' and '{place}'")
+                let setting = format!("{}_servers:{host}.{field}", role.name());
+                format!("port conflict for '{port}' between '{setting}' and '{setting}'")
             }
             Self::NoLeaderCount(host) => format!(
                 "failed to get leader count {host}: metric \

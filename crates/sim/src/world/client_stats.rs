@@ -13,14 +13,17 @@ const OUTCOMES: usize = RequestOutcome::ALL.len();
 /// Counts attempts, not statements: a request that is redirected to another peer counts twice.
 #[derive(Debug, Default)]
 pub struct ClientStats {
+    /// The attempts in each region, indexed by request kind and outcome.
     regions: SortedMap<RegionId, [[u64; OUTCOMES]; 2]>,
     /// By region and the table that was written to.
     acknowledged: SortedMap<(RegionId, TableId), Acknowledged>,
     lost: SortedMap<(RegionId, TableId), u64>,
     /// The regions that recovery has created empty.
     empty: Vec<Region>,
+    /// Indexed by request kind.
     given_up: [u64; 2],
     errors: SortedMap<(RequestKind, SqlError), u64>,
+    /// The TiFlash queries that were answered.
     queries: SortedMap<TableId, u64>,
     refused_queries: SortedMap<(TableId, SqlError), u64>,
 }
@@ -51,7 +54,8 @@ impl ClientStats {
         self.errors.iter().map(|((kind, error), count)| (*kind, *error, *count))
     }
 
-    /// Requests of this kind that had their timestamp, and failed for good at their Region.
+    /// The requests of this kind that got a timestamp from PD, but failed at their Region after all
+    /// retries.
     pub fn given_up(&self, kind: RequestKind) -> u64 {
         self.given_up[kind as usize]
     }
@@ -70,7 +74,7 @@ impl ClientStats {
         all - self.taken()
     }
 
-    /// Every region that was asked, by ascending id.
+    /// Every region that was sent a request, by ascending ID.
     pub fn regions(&self) -> impl Iterator<Item = RegionId> {
         self.regions.keys().copied()
     }
@@ -96,10 +100,11 @@ impl ClientStats {
 
     /// How many regions with keys of this table recovery has created empty.
     pub fn created_empty_in(&self, table: TableId) -> usize {
-        let (start, end) = (Key::table_prefix(table), Key::table_prefix(TableId(table.0 + 1)));
-        let has_keys =
-            |region: &&Region| region.start < end && (region.end.is_empty() || start < region.end);
-        self.empty.iter().filter(has_keys).count()
+        let start = Key::table_prefix(table);
+        let end = Key::table_prefix(TableId(table.0 + 1));
+        let overlaps_table =
+            |region: &&Region| region.start < end && (region.end.is_empty() || region.end > start);
+        self.empty.iter().filter(overlaps_table).count()
     }
 
     pub fn queries_answered(&self) -> u64 {
@@ -115,6 +120,7 @@ impl ClientStats {
         self.regions.entry(region).or_default()[kind as usize][outcome as usize] += 1;
     }
 
+    /// Counts a request that has failed at its Region after all retries.
     pub(crate) fn give_up(&mut self, kind: RequestKind, error: SqlError) {
         self.given_up[kind as usize] += 1;
         self.count_error(kind, error);
@@ -124,6 +130,7 @@ impl ClientStats {
         *self.errors.entry((kind, error)).or_default() += 1;
     }
 
+    /// Counts a TiFlash query as answered or as failed.
     pub(crate) fn count_query(&mut self, table: TableId, result: Result<(), SqlError>) {
         let count = match result {
             Ok(()) => self.queries.entry(table).or_default(),
@@ -136,8 +143,8 @@ impl ClientStats {
     /// stored as one run.
     pub(crate) fn acknowledge(&mut self, region: &Region, table: TableId, index: u64) {
         self.count(region.id, RequestKind::Write, RequestOutcome::Answered);
-        let fresh = || Acknowledged { key: region.start.clone(), runs: Vec::new() };
-        let runs = &mut self.acknowledged.entry((region.id, table)).or_insert_with(fresh).runs;
+        let no_writes = || Acknowledged { key: region.start.clone(), runs: Vec::new() };
+        let runs = &mut self.acknowledged.entry((region.id, table)).or_insert_with(no_writes).runs;
         match runs.last_mut() {
             Some((_, last)) if *last + 1 == index => *last = index,
             Some(_) | None => runs.push((index, index)),
@@ -147,17 +154,18 @@ impl ClientStats {
     /// Counts the acknowledged writes from log index `from` on as lost, after a recovery has
     /// dropped those entries.
     pub(crate) fn lose_from(&mut self, region: RegionId, from: u64) {
-        let written = self.acknowledged.range(all_tables(region));
-        let written: Vec<(RegionId, TableId)> = written.map(|(key, _)| *key).collect();
-        for key in written {
+        let keys: Vec<(RegionId, TableId)> =
+            self.acknowledged.range(all_tables(region)).map(|(key, _)| *key).collect();
+        for key in keys {
             let Some(acknowledged) = self.acknowledged.get_mut(&key) else { continue };
             let mut lost = 0;
             for (first, last) in &mut acknowledged.runs {
-                if from <= *last {
+                if *last >= from {
                     lost += *last + 1 - from.max(*first);
                     *last = from - 1;
                 }
             }
+            // A run that was lost entirely now ends before it starts.
             acknowledged.runs.retain(|(first, last)| first <= last);
             *self.lost.entry(key).or_default() += lost;
         }
@@ -166,14 +174,15 @@ impl ClientStats {
     /// Counts all acknowledged writes in the range of `empty` as lost, after a recovery has created
     /// that Region in place of the lost ones.
     pub(crate) fn lose_range(&mut self, empty: &Region) {
-        let inside = |acknowledged: &Acknowledged| empty.contains(&acknowledged.key);
-        let gone: SortedSet<RegionId> = self
+        let lost_regions: SortedSet<RegionId> = self
             .acknowledged
             .iter()
-            .filter(|(_, acknowledged)| inside(acknowledged))
+            .filter(|(_, writes)| empty.contains(&writes.key))
             .map(|((region, _), _)| *region)
             .collect();
-        gone.into_iter().for_each(|region| self.lose_from(region, 1));
+        for region in lost_regions {
+            self.lose_from(region, 1);
+        }
         self.empty.push(empty.clone());
     }
 }

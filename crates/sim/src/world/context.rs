@@ -29,14 +29,14 @@ pub(crate) struct Context {
     pub(crate) knobs: KnobReader,
     /// Cores of each TiKV's machine.
     pub(crate) cores: u64,
-    /// Entries after which a log is cut although a member lacks them.
+    /// The number of entries at which a Raft log is compacted even if a member lacks them.
     pub(crate) raft_log_gc_count_limit: u64,
     pub(crate) prng: Prng,
     pub(crate) queue: EventQueue,
     pub(crate) network: Network,
     pub(crate) traffic: TrafficLog,
-    /// The labels of every store there is or was. A TiKV learns them with the address; here at
-    /// once.
+    /// The labels of all present and former stores. A real TiKV learns them with a store's address;
+    /// here they are known at once.
     pub(crate) labels: SortedMap<StoreId, SortedMap<String, String>>,
     pub(crate) machines: Machines,
     pub(crate) disks: Disks,
@@ -46,11 +46,11 @@ pub(crate) struct Context {
     pub(crate) meters: Meters,
     /// A hash of the delivered messages, which is part of the run's fingerprint.
     pub(crate) trace: Fingerprint,
-    /// Stores whose process has just panicked, as TiKV does on a log that cannot be right.
+    /// Stores whose process has just panicked, as TiKV does on a conflict with committed entries.
     pub(crate) panicked: Vec<StoreId>,
     /// Regions that a leader has just split off: clients write to them too.
     pub(crate) split_off: Vec<Arc<Region>>,
-    /// Regions that have just been merged into others: nobody writes to them any more.
+    /// Regions that have just been merged into others: clients stop writing to them.
     pub(crate) merged_away: Vec<RegionId>,
 }
 
@@ -80,7 +80,7 @@ impl Context {
         }
     }
 
-    /// Records what happened now because of `causes`.
+    /// Appends an event with the current time to the log, and returns its ID.
     pub(crate) fn emit(
         &mut self,
         kind: EventKind,
@@ -89,13 +89,15 @@ impl Context {
         self.events.emit(self.now, kind, causes)
     }
 
+    /// Queues `item` to be handled in `ms` milliseconds.
     pub(crate) fn schedule(&mut self, ms: u64, item: Scheduled) {
         let at = self.now.after(ms);
         self.traffic.note_pd(self.now, at, &item);
         self.queue.push(at, item);
     }
 
-    /// Whether a connect from `from` to this address succeeds.
+    /// Whether store `from` can connect to this address: a process listens there, is not stalled,
+    /// and the link is open in both directions.
     pub(crate) fn answers(&self, from: StoreId, address: &str) -> bool {
         let listener = self.network.listener(address);
         listener.is_some_and(|to| self.network.carries(from, to) && !self.machines.is_stalled(to))
@@ -104,8 +106,8 @@ impl Context {
     /// Emits an event for the committed entries that a Region's new leader lacks, and counts their
     /// writes as lost.
     pub(crate) fn report_losses(&mut self, region: RegionId, cause: EventId) {
-        for (lost_in, from, to) in self.checker.take_losses() {
-            assert_eq!(lost_in, region, "a loss is recorded as soon as it is found");
+        for (lost_region, from, to) in self.checker.take_losses() {
+            assert_eq!(lost_region, region, "a loss is recorded as soon as it is found");
             self.client_stats.lose_from(region, from);
             self.emit(EventKind::EntriesLost { region, from, to }, [cause]);
         }

@@ -1,4 +1,5 @@
-//! The disks of all machines: their capacities, and the files on them that are not the store's.
+//! The disks of all machines: their capacities, and the "other files" with which `fill disk` takes
+//! up space beside the store's own data.
 
 use crate::base::disk::{DiskSpace, DiskUsage};
 use crate::base::ids::StoreId;
@@ -11,15 +12,15 @@ pub(crate) struct Disks {
     default_mib: u64,
     capacities_mib: SortedMap<StoreId, u64>,
     other_files: SortedMap<StoreId, OtherFiles>,
-    /// The stores that have found their disks full. TiKV tells the others with every Raft message;
-    /// here they know at once.
+    /// The stores that have found their disks full or almost full. TiKV reports that to the other
+    /// stores with every Raft message; here they know at once.
     full: SortedMap<StoreId, DiskUsage>,
 }
 
 #[derive(Debug)]
 struct OtherFiles {
     mib: u64,
-    /// How full they made the disk when they were written.
+    /// How full the disk was, in percent, right after they were written.
     percent: u64,
 }
 
@@ -46,7 +47,8 @@ impl Disks {
 
     /// Replaces the other files on a disk with as many as make it `percent` full.
     pub(crate) fn fill(&mut self, store: StoreId, space: DiskSpace, percent: u64) {
-        match (space.capacity_mib * percent).div_ceil(100).saturating_sub(space.used_mib) {
+        let target_mib = (space.capacity_mib * percent).div_ceil(100);
+        match target_mib.saturating_sub(space.used_mib) {
             0 => self.other_files.remove(&store),
             mib => self.other_files.insert(store, OtherFiles { mib, percent }),
         };
@@ -57,7 +59,7 @@ impl Disks {
         self.other_files.keys().copied().collect()
     }
 
-    /// A machine starts as a new store, on an empty disk of the same capacity.
+    /// Gives the `new` store on the machine of the `old` one an empty disk of the same capacity.
     pub(crate) fn replace(&mut self, old: StoreId, new: StoreId) {
         self.other_files.remove(&old);
         if let Some(mib) = self.capacities_mib.get(&old) {
@@ -73,7 +75,7 @@ impl Disks {
         !self.full.is_empty()
     }
 
-    /// What the store found when it last looked at its disk.
+    /// The usage level that the store found at its last disk check.
     pub(crate) fn usage(&self, store: StoreId) -> DiskUsage {
         self.full.get(&store).copied().unwrap_or(DiskUsage::Normal)
     }

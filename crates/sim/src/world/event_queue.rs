@@ -22,57 +22,57 @@ pub(crate) enum Scheduled {
     PdHeartbeatTick(Timer),
     /// A peer's peer-stale-state-check.
     StaleTick(Timer),
-    /// A source's merge check.
+    /// The merge check of a peer whose region is the source of a merge.
     MergeCheck(Timer),
     /// A store's pd-store-heartbeat-tick.
     StoreTick(Incarnation),
-    /// A connection's task goes on: after a backoff, a connect, or a timeout.
+    /// A connection's task resumes: after a backoff, a connect, or a timeout.
     ConnectionDue(ConnectionTimer),
     /// An established connection turns out to be broken.
     ConnectionLost(ConnectionTimer),
     /// A connection over a cut link has been silent for too long.
     KeepaliveExpired(ConnectionTimer),
-    /// A resolver's question arrives at PD.
+    /// A store's address lookup arrives at PD.
     GetStore { timer: ConnectionTimer, asked_at: Millis },
-    /// PD's answer arrives at the resolver.
+    /// PD's answer to an address lookup arrives at the store.
     StoreAnswer(ConnectionTimer, Box<Result<String, GetStoreError>>),
-    /// A peer's writes have reached its slow disk: what it says after them leaves.
+    /// A peer's writes have reached its slow disk, so the messages that waited for them are sent.
     Written(Timer, Envelopes),
-    /// A peer on a slow disk is done with applying.
+    /// A peer on a slow disk has finished applying.
     ApplyDue(Timer),
-    /// A store's question for all stores arrives at PD.
+    /// A store's request for the list of all stores arrives at PD.
     AskStores(Incarnation),
     /// PD's answer: each store that is not a Tombstone, and its address.
     StoreList(Incarnation, Box<[(StoreId, String)]>),
     /// A leader's question whether a member's store is gone arrives at PD.
     AskMember(Box<MemberQuestion>),
-    /// The snapshot worker is done with sending.
+    /// The snapshot worker has finished sending.
     SnapshotSent { incarnation: Incarnation, region: RegionId, to: Peer },
     /// A store heartbeat arrives at PD.
     StoreHeartbeat(Box<StoreHeartbeat>, Incarnation),
-    /// PD's answer to it arrives.
+    /// PD's answer to a store heartbeat arrives.
     StoreResponse(Box<StoreHeartbeatResponse>, Incarnation),
     /// A region heartbeat arrives at PD.
     RegionHeartbeat(Box<RegionHeartbeat>),
-    /// A leader's question for the ids of a split arrives at PD.
+    /// A leader's request for the IDs of a split arrives at PD.
     AskSplit(Box<AskSplit>, Incarnation),
     /// PD's answer arrives at the leader's store; `None` while scheduling is halted.
     SplitAnswer(Box<AskSplit>, Option<Vec<SplitId>>, Incarnation),
-    /// PD's order arrives at the leader's store.
+    /// The step of an operator arrives at the leader's store.
     Schedule(Box<Schedule>),
-    /// PD has something to do.
+    /// PD's timer expires.
     PdDue,
     /// Stores notice PD's new leader.
     PdReconnected,
     /// TiDB's replica poll.
     TidbPoll,
-    /// TiDB asks again for splits that no leader could be asked for.
+    /// TiDB retries the splits for which no leader was available.
     SplitAgain { keys: Vec<Key>, cause: EventId, until: Millis },
     /// TiDB's garbage collection, while there are dropped tables.
     TidbGc,
-    /// The job of TiUP that this event began looks whether it can go on.
+    /// The TiUP job that this event started checks whether it can continue.
     TiupDue(EventId),
-    /// Clients ask for something of a region.
+    /// Clients send their next request to a region.
     Request(RequestKind, RegionId),
     /// Clients query a table.
     Query(TableId),
@@ -98,7 +98,7 @@ impl Scheduled {
             | Scheduled::SplitAnswer(_, _, incarnation)
             | Scheduled::StoreList(incarnation, _)
             | Scheduled::StoreResponse(_, incarnation) => Some(incarnation.store),
-            Scheduled::Schedule(order) => Some(order.target.store),
+            Scheduled::Schedule(request) => Some(request.target.store),
             Scheduled::GetStore { .. }
             | Scheduled::AskStores(_)
             | Scheduled::AskMember(_)
@@ -117,8 +117,8 @@ impl Scheduled {
     }
 }
 
-/// One incarnation of a store's process, from a start to a stop: what was meant for an earlier
-/// incarnation does not happen in a later one.
+/// One incarnation of a store's process, from a start to a stop. An item for an earlier incarnation
+/// is ignored by a later one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Incarnation {
     pub(crate) store: StoreId,
@@ -130,16 +130,17 @@ pub(crate) struct Incarnation {
 pub(crate) struct Timer {
     pub(crate) store: StoreId,
     pub(crate) region: RegionId,
-    /// Tells this peer state machine from others of the region before and after it.
+    /// Distinguishes this peer state machine from the region's earlier and later ones.
     pub(crate) serial: u64,
 }
 
+/// A timer of the connection with index `conn` from `store` to `target`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct ConnectionTimer {
     pub(crate) store: StoreId,
     pub(crate) target: StoreId,
     pub(crate) conn: u8,
-    /// Tells this phase of this task from earlier ones.
+    /// Distinguishes the current phase of the connection's task from earlier ones.
     pub(crate) serial: u64,
 }
 
@@ -149,6 +150,7 @@ pub(crate) struct EventQueue {
     /// and leave the tree as it is.
     scheduled: BTreeMap<Millis, VecDeque<Scheduled>>,
     seq: u64,
+    /// The number of queued Raft messages.
     in_flight: usize,
 }
 
@@ -165,14 +167,14 @@ impl EventQueue {
     pub(crate) fn cancel_snapshot(&mut self, region: RegionId, to: PeerId) {
         let is_snapshot = |item: &Scheduled| {
             if let Scheduled::Raft(envelope) = item {
-                matches!(envelope.body, Body::Snapshot(..))
+                return matches!(envelope.body, Body::Snapshot(..))
                     && envelope.region == region
-                    && envelope.to.id == to
-            } else if let Scheduled::SnapshotSent { region: sent_region, to: peer, .. } = item {
-                *sent_region == region && peer.id == to
-            } else {
-                false
+                    && envelope.to.id == to;
             }
+            if let Scheduled::SnapshotSent { region: sent_region, to: peer, .. } = item {
+                return *sent_region == region && peer.id == to;
+            }
+            false
         };
         self.scheduled.retain(|_, items| {
             items.retain(|item| !is_snapshot(item));
@@ -187,11 +189,15 @@ impl EventQueue {
 
     /// Removes the next item and returns it with its time, if it is due by `until`.
     pub(crate) fn pop(&mut self, until: Millis) -> Option<(Millis, Scheduled)> {
-        let mut next = self.scheduled.first_entry().filter(|next| *next.key() <= until)?;
-        let at = *next.key();
-        let item = next.get_mut().pop_front()?;
-        if next.get().is_empty() {
-            next.remove();
+        let mut earliest = self.scheduled.first_entry()?;
+        let at = *earliest.key();
+        if at > until {
+            return None;
+        }
+
+        let item = earliest.get_mut().pop_front()?;
+        if earliest.get().is_empty() {
+            earliest.remove();
         }
         if let Scheduled::Raft(_) = item {
             self.in_flight -= 1;

@@ -1,6 +1,5 @@
 //! Faults of the stores' machines: stalled processes, slow disks, paused applying and skewed
-//! clocks.
-//! A stall and paused applying end with the store's process; `heal` ends all of them.
+//! clocks. A stall and paused applying end with the store's process; `heal` ends all of them.
 
 use crate::base::sorted::{Order, SortedMap};
 
@@ -13,9 +12,9 @@ pub(crate) struct Machines {
     stalls: SortedMap<StoreId, Stall>,
     /// Milliseconds that each write to disk and each apply takes.
     slow_disks: SortedMap<StoreId, u64>,
-    /// Stores that apply nothing.
+    /// The stores whose applying is paused, ascending.
     held_appliers: Vec<StoreId>,
-    /// What each store's wall clock has been off by, in milliseconds, and from when on.
+    /// The history of each store's clock offset: from when on, and how many milliseconds.
     clocks: SortedMap<StoreId, Vec<(Millis, i64)>>,
 }
 
@@ -23,7 +22,7 @@ pub(crate) struct Machines {
 #[derive(Debug)]
 struct Stall {
     since: Millis,
-    /// What would have happened there, in order.
+    /// The queue items that came due during the stall, in order.
     held: Vec<Scheduled>,
 }
 
@@ -41,7 +40,7 @@ impl Machines {
         !self.stalls.is_empty() && self.stalls.contains_key(&store)
     }
 
-    /// Everything that waits for a stalled store.
+    /// The queue items that wait for any stalled store.
     pub(crate) fn held(&self) -> impl Iterator<Item = &Scheduled> {
         self.stalls.values().flat_map(|stall| &stall.held)
     }
@@ -64,7 +63,7 @@ impl Machines {
         }
     }
 
-    /// Each write and each apply takes this much longer; 0 ends it.
+    /// Makes each write and each apply of the store take `ms` longer; 0 removes the delay.
     pub(crate) fn slow_disk(&mut self, store: StoreId, ms: u64) {
         match ms {
             0 => self.slow_disks.remove(&store),
@@ -89,25 +88,23 @@ impl Machines {
         }
     }
 
-    /// Whether the store applies nothing.
     pub(crate) fn is_applier_held(&self, store: StoreId) -> bool {
         self.held_appliers.contains(&store)
     }
 
-    /// Every store that applies nothing.
     pub(crate) fn held_appliers(&self) -> Vec<StoreId> {
         self.held_appliers.clone()
     }
 
-    /// The store's wall clock is off by so many milliseconds from now on.
-    pub(crate) fn set_clock(&mut self, store: StoreId, off_ms: i64, now: Millis) {
-        self.clocks.entry(store).or_default().push((now, off_ms));
+    /// Sets the offset of the store's wall clock from `now` on.
+    pub(crate) fn set_clock(&mut self, store: StoreId, offset_ms: i64, now: Millis) {
+        self.clocks.entry(store).or_default().push((now, offset_ms));
     }
 
-    /// What the store's wall clock was off by at a moment.
+    /// The offset, in milliseconds, that the store's wall clock had at the time `at`.
     pub(crate) fn clock_off(&self, store: StoreId, at: Millis) -> i64 {
         let history = self.clocks.get(&store).into_iter().flatten();
-        history.take_while(|(from, _)| *from <= at).last().map_or(0, |(_, off)| *off)
+        history.take_while(|(from, _)| *from <= at).last().map_or(0, |(_, offset)| *offset)
     }
 
     /// Ends all slow disks and skewed clocks. The cluster ends stalls and paused applying itself,
@@ -126,12 +123,12 @@ impl Machines {
         let disks = self.slow_disks.iter().map(|(store, ms)| Fault::SlowDisk(*store, *ms));
         let clocks = self.clocks.iter().filter(|(_, history)| is_off(history));
         let clocks = clocks.map(|(store, history)| {
-            Fault::Clock(*store, history.last().map_or(0, |(_, off)| *off))
+            Fault::Clock(*store, history.last().map_or(0, |(_, offset)| *offset))
         });
         stalls.chain(appliers).chain(disks).chain(clocks).collect()
     }
 
-    /// Passes the active faults to `fold`, for the run's fingerprint.
+    /// Passes the stalls, slow disks and paused applying to `fold`, for the run's fingerprint.
     pub(crate) fn digest(&self, fold: &mut impl FnMut(u64)) {
         for (store, stall) in &self.stalls {
             [store.0, stall.since.0, stall.held.len() as u64].into_iter().for_each(&mut *fold);
@@ -143,8 +140,9 @@ impl Machines {
     }
 }
 
+/// Whether the latest offset in a clock's history is not zero.
 fn is_off(history: &[(Millis, i64)]) -> bool {
-    history.last().is_some_and(|(_, off)| *off != 0)
+    history.last().is_some_and(|(_, offset)| *offset != 0)
 }
 
 #[cfg(test)]

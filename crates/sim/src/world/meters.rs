@@ -55,7 +55,7 @@ impl Meters {
         *self.counters.entry(counter).or_default() += 1;
     }
 
-    /// Counts a failed try, if it is an error of a Region and not of a connection.
+    /// Counts a failed attempt, if the error is one of a Region and not of a connection.
     /// client-go: `region_request.go:regionErrorToLabel`.
     pub(crate) fn count_region_error(&mut self, outcome: RequestOutcome) {
         match outcome {

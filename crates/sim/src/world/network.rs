@@ -1,7 +1,8 @@
 //! The network between stores: latency by zone, and injected faults.
 //!
-//! A link leads from one store to another. Messages on a link arrive in the order in which
-//! they were sent, as on a gRPC stream; snapshots travel beside it, on a connection of their own.
+//! A link leads from one store to another. Messages on a link arrive in the order in which they
+//! were sent, as on a gRPC stream; snapshots use a connection of their own. An *incarnation* is one
+//! life of a store's process, from a start to a stop.
 
 use crate::base::sorted::{SortedMap, SortedSet};
 use std::sync::Arc;
@@ -27,7 +28,7 @@ pub(crate) const KEEPALIVE: u64 = 13_000;
 /// The longest extra delay of a reordered message.
 const REORDER_MS: u64 = 1_000;
 
-/// Messages that go together.
+/// A batch of messages.
 pub(crate) type Envelopes = Vec<Box<Envelope>>;
 
 /// A message from a peer to a peer. kvproto: `raft_serverpb.RaftMessage`.
@@ -38,11 +39,11 @@ pub(crate) struct Envelope {
     pub(crate) to: Peer,
     /// The sender's epoch.
     pub(crate) epoch: RegionEpoch,
-    /// The sender's region, in a message that may create the receiver: a store that has another
-    /// region's peer in its range does not. kvproto: `RaftMessage.start_key`, `end_key`.
+    /// The sender's region, in a message that may create the receiving peer. A store does not
+    /// create it if another region overlaps the range. kvproto: `RaftMessage.start_key`, `end_key`.
     pub(crate) range: Option<Arc<Region>>,
     pub(crate) body: Body,
-    /// The event that made the sender what it is, for what the message brings about.
+    /// The event behind the sender's state: the cause of the events that the message triggers.
     pub(crate) cause: Option<EventId>,
     /// The incarnation of the sending process, if the message was held back at the sender.
     pub(crate) sender_incarnation: Option<u64>,
@@ -51,16 +52,16 @@ pub(crate) struct Envelope {
 #[derive(Clone, Debug)]
 pub(crate) enum Body {
     Raft(eraftpb::Message),
-    /// A snapshot, with the region it stands for and its size in MiB.
+    /// A snapshot, with its region and its size in MiB.
     Snapshot(eraftpb::Message, Arc<Region>, u64),
-    /// The leader asks whether it may sleep. kvproto: `MsgHibernateRequest`.
+    /// The leader asks whether the region may hibernate. kvproto: `MsgHibernateRequest`.
     HibernateRequest,
     /// The follower agrees. kvproto: `MsgHibernateResponse`.
     HibernateResponse,
-    /// A source's peer wants the merge rolled back that was prepared at this index.
+    /// A peer of a merge's source asks to roll back the merge that was prepared at this index.
     /// kvproto: `MsgWantRollbackMerge`.
     WantRollback(u64),
-    /// The receiver's region was merged into this one, as that was then.
+    /// The receiver's region was merged into this region, given as it was at the merge.
     /// kvproto: `RaftMessage.merge_target`.
     MergedInto(Arc<Region>),
     /// A peer without a leader asks whether it is still a member. kvproto: `MsgCheckStalePeer`.
@@ -71,8 +72,8 @@ pub(crate) enum Body {
 }
 
 impl Body {
-    /// The protocol's name for it. `Gc` and `MergedInto` have none: they are
-    /// marks that any message may bear.
+    /// The message type's name in the protocol. `Gc` and `MergedInto` have none: in TiKV they are
+    /// fields that any message may carry.
     pub(crate) fn kind(&self) -> Option<MessageKind> {
         use eraftpb::MessageType as M;
         #[expect(
@@ -107,7 +108,7 @@ impl Body {
 pub(crate) struct Delivery {
     pub(crate) is_dropped: bool,
     pub(crate) is_doubled: bool,
-    /// Milliseconds by which it falls behind those sent after it.
+    /// The extra milliseconds that let later messages overtake this one.
     pub(crate) falls_behind: u64,
 }
 
@@ -119,21 +120,21 @@ pub(crate) struct Network {
     zones: SortedMap<StoreId, String>,
     cut: SortedSet<Way>,
     delay: SortedMap<Way, u64>,
-    /// How many in a hundred messages a message fault matches.
+    /// The percentage of the matching messages that each fault affects.
     message_faults: SortedMap<Way, SortedMap<MessageFaults, u64>>,
     last_arrival: SortedMap<(StoreId, StoreId), Millis>,
-    /// Who listens at an address, and in which incarnation of its process.
+    /// The store that listens at each address, and the incarnation of its process.
     listening: SortedMap<String, (StoreId, u64)>,
     incarnations: SortedMap<StoreId, u64>,
 }
 
 impl Network {
-    /// Tells where a store stands.
+    /// Records the store's zone, which decides the latency of its links.
     pub(crate) fn place(&mut self, store: StoreId, zone: &str) {
         self.zones.insert(store, zone.to_string());
     }
 
-    /// A process starts to listen at an address. Returns the number of this incarnation.
+    /// Registers a starting process at its address. Returns the number of its incarnation.
     pub(crate) fn listen(&mut self, store: StoreId, address: &str) -> u64 {
         let incarnation = self.incarnations.entry(store).or_default();
         *incarnation += 1;
@@ -141,7 +142,7 @@ impl Network {
         *incarnation
     }
 
-    /// A process has ended.
+    /// Frees the address of a store whose process has ended.
     pub(crate) fn hang_up(&mut self, store: StoreId) {
         self.listening.retain(|_, (listener, _)| *listener != store);
     }
@@ -155,7 +156,7 @@ impl Network {
         self.listening.values().any(|(listener, _)| *listener == store)
     }
 
-    /// Whose process listens at this address.
+    /// The store whose process listens at this address.
     pub(crate) fn listener(&self, address: &str) -> Option<StoreId> {
         self.listening.get(address).map(|(store, _)| *store)
     }
@@ -165,7 +166,8 @@ impl Network {
         self.cut.is_empty() || !self.cut.contains(&(from.into(), to.into()))
     }
 
-    /// Whether a connection between the two can live: its acknowledgements must get through too.
+    /// Whether the link is open in both directions, which a connection needs for its
+    /// acknowledgements.
     pub(crate) fn carries(&self, a: impl Into<Node>, b: impl Into<Node>) -> bool {
         let (a, b) = (a.into(), b.into());
         self.is_open(a, b) && self.is_open(b, a)
@@ -182,12 +184,12 @@ impl Network {
         base + self.extra(from.into(), to.into())
     }
 
-    /// Milliseconds from a store to PD, faults included; `None` where nothing arrives.
+    /// Milliseconds from a store to PD, faults included; `None` if the link is cut.
     pub(crate) fn latency_to_pd(&self, store: StoreId) -> Option<u64> {
         self.is_open(store, Node::Pd).then(|| LATENCY_TO_PD + self.extra(store.into(), Node::Pd))
     }
 
-    /// Milliseconds from PD to a store, faults included; `None` where nothing arrives.
+    /// Milliseconds from PD to a store, faults included; `None` if the link is cut.
     pub(crate) fn latency_from_pd(&self, store: StoreId) -> Option<u64> {
         self.is_open(Node::Pd, store).then(|| LATENCY_TO_PD + self.extra(Node::Pd, store.into()))
     }
@@ -196,7 +198,8 @@ impl Network {
         self.delay.get(&(from, to)).copied().unwrap_or(0)
     }
 
-    /// When a message sent now arrives: never before one sent earlier on the same link.
+    /// Assigns the arrival time of a message sent now. It is never before that of an earlier
+    /// message on the same link.
     pub(crate) fn arrival(&mut self, from: StoreId, to: StoreId, now: Millis) -> Millis {
         let earliest = now.after(self.latency(from, to));
         let last = self.last_arrival.entry((from, to)).or_default();
@@ -226,12 +229,12 @@ impl Network {
         delivery
     }
 
-    /// No message passes on these links any more.
+    /// Blocks all messages on these links.
     pub(crate) fn cut(&mut self, links: &Links) {
         self.cut.extend(links.ways());
     }
 
-    /// Messages on these links take longer by `ms`; 0 takes the delay away.
+    /// Delays the messages on these links by `ms`; 0 removes the delay.
     pub(crate) fn delay(&mut self, links: &Links, ms: u64) {
         for link in links.ways() {
             match ms {
@@ -258,7 +261,7 @@ impl Network {
         self.message_faults.retain(|_, link_faults| !link_faults.is_empty());
     }
 
-    /// Takes every fault away from these links, or from all.
+    /// Removes every fault from these links; with `None`, from all links.
     pub(crate) fn heal(&mut self, links: Option<&Links>) {
         let Some(links) = links else {
             self.cut.clear();
@@ -278,23 +281,21 @@ impl Network {
     pub(crate) fn faults(&self) -> Vec<Fault> {
         let mut faults = Vec::new();
         for link in &self.cut {
-            faults.extend(once(*link, |back| self.cut.contains(&back)).map(Fault::Cut));
+            if let Some(links) = once(*link, |reverse| self.cut.contains(&reverse)) {
+                faults.push(Fault::Cut(links));
+            }
         }
         for (link, ms) in &self.delay {
-            let links = once(*link, |back| self.delay.get(&back) == Some(ms));
-            faults.extend(links.map(|links| Fault::Delay(links, *ms)));
+            if let Some(links) = once(*link, |reverse| self.delay.get(&reverse) == Some(ms)) {
+                faults.push(Fault::Delay(links, *ms));
+            }
         }
         for (link, link_faults) in &self.message_faults {
-            for (message_faults, percent) in link_faults {
-                let links = once(*link, |back| {
-                    self.message_faults
-                        .get(&back)
-                        .and_then(|link_faults| link_faults.get(message_faults))
-                        == Some(percent)
-                });
-                faults.extend(
-                    links.map(|links| Fault::MessageFaults(links, *message_faults, *percent)),
-                );
+            for (fault, percent) in link_faults {
+                let percent_on = |link| self.message_faults.get(&link)?.get(fault);
+                if let Some(links) = once(*link, |reverse| percent_on(reverse) == Some(percent)) {
+                    faults.push(Fault::MessageFaults(links, *fault, *percent));
+                }
             }
         }
         faults
@@ -310,6 +311,7 @@ impl Network {
         self.delay.iter().for_each(|(link, ms)| fold_link(link, *ms));
         for (link, link_faults) in &self.message_faults {
             for (fault, percent) in link_faults {
+                // For the two filters, 0 means "any".
                 let effect = fault.message_fault as u64;
                 let kind = fault.kind.map_or(0, |kind| kind as u64 + 1);
                 fold_link(link, 1 << 32 | effect << 16 | kind << 8 | percent);
@@ -328,8 +330,8 @@ fn number(node: Node) -> u64 {
 
 /// The links under which a fault is listed. If the opposite link has the same fault, the two are
 /// listed together, and the one that starts at the higher node gives `None`.
-fn once((from, to): Way, has_same: impl Fn(Way) -> bool) -> Option<Links> {
-    let both_ways = has_same((to, from));
+fn once((from, to): Way, has_same_fault: impl Fn(Way) -> bool) -> Option<Links> {
+    let both_ways = has_same_fault((to, from));
     (!both_ways || from < to).then(|| Links { from: vec![from], to: vec![to], both_ways })
 }
 

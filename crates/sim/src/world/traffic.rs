@@ -70,11 +70,11 @@ impl TrafficLog {
 
     /// The kept messages that followed the first `seen` ones.
     pub fn since(&self, seen: u64) -> impl DoubleEndedIterator<Item = &Message> {
-        let new = self.total.saturating_sub(seen).min(self.recent.len() as u64) as usize;
-        self.recent.range(self.recent.len() - new..)
+        let unseen = self.total.saturating_sub(seen).min(self.recent.len() as u64) as usize;
+        self.recent.range(self.recent.len() - unseen..)
     }
 
-    /// Notes a message between peers, unless it is raftstore's own housekeeping.
+    /// Records a message between peers, unless it is raftstore's own housekeeping.
     pub(crate) fn note_raft(&mut self, sent_at: Millis, arrives_at: Millis, envelope: &Envelope) {
         let Some(content) = content(&envelope.body) else { return };
         let from = envelope.from.store.into();
@@ -89,7 +89,7 @@ impl TrafficLog {
         });
     }
 
-    /// Notes a scheduled item if it is a message between a store and PD.
+    /// Records a scheduled item if it is a message between a store and PD.
     #[expect(clippy::wildcard_enum_match_arm, reason = "the others are timers, or are not drawn")]
     pub(crate) fn note_pd(&mut self, sent_at: Millis, arrives_at: Millis, item: &Scheduled) {
         let (from, to, content) = match item {

@@ -1,4 +1,5 @@
-//! The table of contents. It is read from the first page, so that there is only one to maintain.
+//! The manual's table of contents. It is read from the manual's first page, so that there is only
+//! one list to maintain.
 
 use pulldown_cmark::{Event, HeadingLevel, Tag, TagEnd};
 use text::Lang;
@@ -18,7 +19,8 @@ pub(super) struct Entry {
     pub(super) name: String,
 }
 
-/// Each `###` heading begins a group, and each link in a table below it is an entry.
+/// Parses the table of contents from the first page. Each `###` heading begins a group, and each
+/// link to a page of the manual, in a table below that heading, is an entry.
 pub(super) fn groups(sources: &Sources, lang: Lang) -> Vec<Group> {
     let (path, text) = sources.in_language(sources.first_page(), lang);
     let mut groups = Vec::new();

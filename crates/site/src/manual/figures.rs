@@ -1,5 +1,5 @@
-//! The manual's pictures of a cluster, as figures that the reader can take over. Each is drawn into
-//! its page, so it follows the theme and the language, and needs no download.
+//! Replaces the manual's pictures of a cluster by figures that the reader can open live. Each is
+//! drawn inline, so it follows the theme and the language, and needs no download.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -21,31 +21,35 @@ pub const SCENES: [(&str, &str, usize); 4] = [
     ("lookups.svg", "tour-lookups", 1),
 ];
 
-/// The animation of the tour is too large to keep offline. Its last step stands in for it.
+/// The tour's animation is too large to cache offline, so a picture of its last step replaces it.
 const ANIMATION: (&str, &str, usize) = ("playground.gif", "tour-replica", 3);
 
 /// The sizes of a scene in the manual's column and on a phone. `manual.css` shows one of them.
 const WIDE: Size = Size { width: 700, height: 380, font: 14 };
 const NARROW: Size = Size { width: 330, height: 500, font: 13 };
 
-/// The stories that the figures are taken from, by their IDs.
-pub(super) struct Figures(BTreeMap<&'static str, Story>);
+pub(super) struct Figures {
+    /// The stories that the figures are taken from, by their IDs.
+    stories: BTreeMap<&'static str, Story>,
+}
 
 impl Figures {
+    /// Plays each scenario that a figure needs, once.
     pub(super) fn simulate() -> Figures {
         let mut stories = BTreeMap::new();
         for (_, id, _) in scenes() {
-            let tell = || Story::tell(&library::load(id).expect("it is in the library"));
-            stories.entry(id).or_insert_with(tell);
+            let play = || Story::tell(&library::load(id).expect("it is in the library"));
+            stories.entry(id).or_insert_with(play);
         }
-        Figures(stories)
+        Figures { stories }
     }
 
-    /// The figure that replaces the picture at `link`, if that is a scene.
+    /// The figure that replaces the picture at `link`; `None` if that is not one of the scenes.
     pub(super) fn html(&self, link: &str, place: Place<'_>) -> Option<Html> {
         let file = link.rsplit('/').next()?;
         let (_, id, step) = scenes().find(|(name, ..)| *name == file)?;
-        let (story, lang) = (&self.0[id], place.lang);
+        let lang = place.lang;
+        let story = &self.stories[id];
         let moment = &story.moments[step];
         let scene = |size| {
             html! { <SceneView drawing={Rc::new(moment.drawing(size, lang))} interactive=false /> }

@@ -22,16 +22,15 @@ pub fn headings(markdown: &str) -> Vec<Heading> {
         let Event::Start(Tag::Heading { level, .. }) = event else { continue };
         let text = words_until(TagEnd::Heading(level), &mut events);
         let slug = slug(&text);
-        let anchor = match headings.iter().filter(|it| self::slug(&it.text) == slug).count() {
-            0 => slug,
-            repeats => format!("{slug}-{repeats}"),
-        };
+        // GitHub numbers the anchors of repeated headings.
+        let repeats = headings.iter().filter(|earlier| self::slug(&earlier.text) == slug).count();
+        let anchor = if repeats == 0 { slug } else { format!("{slug}-{repeats}") };
         headings.push(Heading { level: level as usize, text, anchor });
     }
     headings
 }
 
-/// Takes the events up to `end`, and returns their words without markup.
+/// Consumes the events up to and including the tag `end`, and returns their text without markup.
 pub(super) fn words_until<'a>(end: TagEnd, events: &mut impl Iterator<Item = Event<'a>>) -> String {
     let mut words = String::new();
     for event in events.take_while(|event| *event != Event::End(end)) {

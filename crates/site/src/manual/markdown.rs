@@ -11,7 +11,7 @@ use super::headings::words_until;
 use super::sources::{Sources, locate, page_name, parse, translation};
 use crate::pages::{Place, rendered};
 
-/// A Markdown file on its way into a page.
+/// A Markdown file, with everything needed to render it for the site.
 pub(super) struct Article<'a> {
     /// Its path in the repository.
     pub(super) path: &'a str,
@@ -24,19 +24,24 @@ pub(super) struct Article<'a> {
 }
 
 impl<'a> Article<'a> {
+    /// Renders the Markdown. Headings get their IDs, pictures of scenes become figures, other
+    /// pictures are inlined, and links are rewritten for the site.
     pub(super) fn html(&self) -> Html {
         let mut ids = self.ids.iter();
         let mut events = parse(self.text).peekable();
         let mut out = Vec::new();
         while let Some(mut event) = events.next() {
             match &mut event {
-                Event::Start(Tag::Heading { id, .. }) => *id = ids.next().map(|it| (&**it).into()),
+                Event::Start(Tag::Heading { id, .. }) => {
+                    *id = ids.next().map(|anchor| (&**anchor).into())
+                }
                 Event::Start(Tag::Paragraph) => {
                     // HTML allows no figure within a paragraph.
                     if let Some(Event::Start(Tag::Image { dest_url, .. })) = events.peek()
                         && let Some(figure) = self.figures.html(dest_url, self.place)
                     {
                         out.push(Event::Html(rendered(figure).into()));
+                        // Skip the picture that the figure replaces.
                         words_until(TagEnd::Image, &mut events);
                     }
                 }
@@ -46,6 +51,7 @@ impl<'a> Article<'a> {
                         if let Some(address) = self.address(&target, anchor) {
                             *dest_url = address.into();
                         } else {
+                            // The target is not on the site, so the link becomes plain text.
                             let words = words_until(TagEnd::Link, &mut events);
                             event = Event::Html(rendered(source_file(&words, &target)).into());
                         }
@@ -57,15 +63,18 @@ impl<'a> Article<'a> {
             }
             out.push(event);
         }
+
         let mut text = String::new();
         pulldown_cmark::html::push_html(&mut text, out.into_iter());
         Html::from_html_unchecked(accessible(&text).into())
     }
 
-    /// The address on the site of a file of the repository, if it is a page of the manual.
+    /// The link on the site for `target`, a path in the repository, and an anchor in it. `None` if
+    /// `target` is not a page of the manual.
     fn address(&self, target: &str, anchor: &str) -> Option<String> {
         let original = self.sources.original_of(target)?;
-        let lang = if target != original {
+        let is_link_to_translation = target != original;
+        let lang = if is_link_to_translation {
             Lang::Zh
         } else if translation(original) == self.path {
             // A translation links to its own original only to offer the other language.
@@ -80,7 +89,7 @@ impl<'a> Article<'a> {
         })
     }
 
-    /// Puts an SVG picture into its address, so that a page that is kept offline has it.
+    /// Replaces the link to an SVG picture by a `data:` URL, so that the page shows it offline.
     fn inline_picture(&self, link: &mut CowStr<'a>) {
         if let Some((path, _)) = locate(self.path, link)
             && let Some(svg) = self.sources.get(&path)
@@ -90,7 +99,8 @@ impl<'a> Article<'a> {
     }
 }
 
-/// The site has no source files and does not know the repository's address, so it names the path.
+/// The replacement for a link to a source file: its text and its path. The site has no source
+/// files, and does not know the repository's URL.
 fn source_file(words: &str, path: &str) -> Html {
     if path.ends_with(words) {
         return html! { <code>{ path }</code> };
@@ -98,7 +108,8 @@ fn source_file(words: &str, path: &str) -> Html {
     html! { <>{ words }{ " " }<small class="manual-path">{ format!("({path})") }</small></> }
 }
 
-/// Lets the keyboard scroll wide tables and code, and keeps empty headings from screen readers.
+/// Makes wide tables and code blocks scrollable by keyboard, and turns empty header cells into
+/// plain cells for screen readers.
 fn accessible(html: &str) -> String {
     html.replace("<pre>", "<pre tabindex=\"0\">")
         .replace("<table>", "<div class=\"manual-table\" tabindex=\"0\"><table>")

@@ -1,4 +1,5 @@
-//! A page of the manual: the article, the table of contents, and the ways onward.
+//! Lays out a page of the manual: the article, the table of contents, the page's own outline, and
+//! the links to the previous and next page.
 
 use figure::header::Section;
 use pulldown_cmark::{Event, Tag, TagEnd};
@@ -18,7 +19,8 @@ use crate::{glossary, layout};
 /// The ID of the table of contents, which is a popover in a narrow window.
 const CONTENTS: &str = "manual-contents";
 
-/// The page of the English file `original`, in the language of `place`.
+/// The complete page for the English file `original`, in the language of `place`. Without a
+/// translation, it shows the English text with a notice.
 pub(super) fn whole(
     original: &str,
     sources: &Sources,
@@ -26,11 +28,14 @@ pub(super) fn whole(
     figures: &Figures,
     place: Place<'_>,
 ) -> String {
-    let (lang, name) = (place.lang, page_name(original));
+    let lang = place.lang;
+    let name = page_name(original);
     let (path, text) = sources.in_language(original, lang);
     let text_lang = if path == original { Lang::En } else { lang };
-    let (headings, ids) = (headings(text), sources.ids(original));
+    let headings = headings(text);
+    let ids = sources.ids(original);
     let article = Article { path: &path, text, ids: &ids, sources, figures, place };
+
     // The article comes before the navigation, so that Tab reaches it first.
     let main = html! {
         <main class="manual">
@@ -48,6 +53,7 @@ pub(super) fn whole(
             { outline(&headings, &ids, text_lang, lang) }
         </main>
     };
+
     let title = match headings.first() {
         Some(heading) if name != INDEX => heading.text.as_str(),
         Some(_) | None => Section::Manual.name(lang),
@@ -55,17 +61,19 @@ pub(super) fn whole(
     document(main, [title, &first_paragraph(text)], &name, place)
 }
 
-/// A page of a site whose bundle has no manual. The header and the stories link to it all the same.
+/// The placeholder page for a bundle without a manual, to which the header and the stories still
+/// link.
 pub(super) fn absent(name: &str, place: Place<'_>) -> String {
-    let about = [Section::Manual.name(place.lang), place.lang.text("manual-absent")];
+    let title = Section::Manual.name(place.lang);
+    let notice = place.lang.text("manual-absent");
     let main = html! {
         <main class="manual">
             <article class="manual-column">
-                <h1>{ about[0] }</h1><p>{ about[1] }</p>{ terms(name, place.lang) }
+                <h1>{ title }</h1><p>{ notice }</p>{ terms(name, place.lang) }
             </article>
         </main>
     };
-    document(main, about, name, place)
+    document(main, [title, notice], name, place)
 }
 
 /// The list of terms, which follows the Markdown of the glossary's page. Other pages get nothing.
@@ -73,6 +81,8 @@ fn terms(name: &str, lang: Lang) -> Html {
     html! { if name == glossary::PAGE { { glossary::list(GLOSSARY.iter().collect(), lang) } } }
 }
 
+/// Wraps `main` in the header, the footer and the HTML document. `about` is the page's title and
+/// description, and `name` its path.
 fn document(main: Html, about: [&str; 2], name: &str, place: Place<'_>) -> String {
     let body = html! {
         <>
@@ -85,6 +95,7 @@ fn document(main: Html, about: [&str; 2], name: &str, place: Place<'_>) -> Strin
     pages::page(place, about, name, None, body)
 }
 
+/// The table of contents of the whole manual, with the `current` page marked.
 fn contents(groups: &[Group], current: &str, place: Place<'_>) -> Html {
     let lang = place.lang;
     let link = |name: &str, title: &str| {
@@ -111,7 +122,8 @@ fn contents(groups: &[Group], current: &str, place: Place<'_>) -> Html {
     }
 }
 
-/// The sections of the page.
+/// The links to the page's sections and subsections. `text_lang` is the language of the headings,
+/// which differs from `lang` on an untranslated page.
 fn outline(headings: &[Heading], ids: &[String], text_lang: Lang, lang: Lang) -> Html {
     let sections = headings.iter().zip(ids).filter(|(heading, _)| [2, 3].contains(&heading.level));
     let item = |(heading, id): (&Heading, &String)| {
@@ -138,7 +150,7 @@ fn neighbors(groups: &[Group], current: &str, place: Place<'_>) -> Html {
     let first = Entry { title: lang.text("manual-overview").to_owned(), name: INDEX.to_owned() };
     let mut entries = vec![&first];
     entries.extend(groups.iter().flat_map(|group| &group.entries));
-    let Some(at) = entries.iter().position(|entry| entry.name == current) else {
+    let Some(index) = entries.iter().position(|entry| entry.name == current) else {
         return Html::default();
     };
     let link = |entry: &Entry, rel: &'static str, label: &'static str| {
@@ -148,17 +160,17 @@ fn neighbors(groups: &[Group], current: &str, place: Place<'_>) -> Html {
     };
     html! {
         <div class="manual-neighbors">
-            if at > 0 {
-                { link(entries[at - 1], "prev", lang.text("manual-previous")) }
+            if index > 0 {
+                { link(entries[index - 1], "prev", lang.text("manual-previous")) }
             }
-            if let Some(next) = entries.get(at + 1) {
+            if let Some(next) = entries.get(index + 1) {
                 { link(next, "next", lang.text("manual-next")) }
             }
         </div>
     }
 }
 
-/// What search engines show of a page: its first paragraph that begins with words or code.
+/// A page's description for search engines: its first paragraph that begins with text or code.
 fn first_paragraph(markdown: &str) -> String {
     let mut events = parse(markdown).peekable();
     while let Some(event) = events.next() {

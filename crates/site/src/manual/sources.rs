@@ -1,4 +1,5 @@
-//! The manual's files by their paths in the repository, and the page that each becomes.
+//! The manual's Markdown files, by their paths in the repository, and the page that each becomes.
+//! An original is an English file; its Chinese translation, if any, is in `docs/zh/`.
 
 use std::collections::BTreeMap;
 
@@ -21,56 +22,60 @@ const README: &str = "README.md";
 const TRANSLATIONS: &str = "docs/zh/";
 
 /// The Markdown files and their SVG pictures.
-pub(super) struct Sources(BTreeMap<String, String>);
+pub(super) struct Sources {
+    by_path: BTreeMap<String, String>,
+}
 
 impl Sources {
-    /// Reads them from a bundle. One that was recovered from the site of version 0.1.0 has none.
+    /// Reads the manual from a bundle. `None` for a bundle that was recovered from a site of
+    /// version 0.1.0, which had no manual.
     pub(super) fn of(bundle: &Bundle) -> Result<Option<Sources>> {
         let Some(json) = bundle.0.get(FILE) else { return Ok(None) };
-        let sources = Sources(serde_json::from_slice(json)?);
+        let sources = Sources { by_path: serde_json::from_slice(json)? };
         ensure!(sources.get(sources.first_page()).is_some(), "{FILE} has no {FIRST_PAGE}");
         Ok(Some(sources))
     }
 
     pub(super) fn first_page(&self) -> &'static str {
-        if self.0.contains_key(FIRST_PAGE) { FIRST_PAGE } else { README }
+        if self.by_path.contains_key(FIRST_PAGE) { FIRST_PAGE } else { README }
     }
 
     pub(super) fn get(&self, path: &str) -> Option<&str> {
-        self.0.get(path).map(String::as_str)
+        self.by_path.get(path).map(String::as_str)
     }
 
     /// The paths of the English pages.
     pub(super) fn originals(&self) -> impl Iterator<Item = &str> {
-        let paths = self.0.keys().map(String::as_str);
+        let paths = self.by_path.keys().map(String::as_str);
         paths.filter(|path| path.ends_with(".md") && !path.starts_with(TRANSLATIONS))
     }
 
-    /// The English page that `path` is or translates. Other files have none.
+    /// The English page that is at `path`, or that `path` translates. `None` for other files.
     pub(super) fn original_of(&self, path: &str) -> Option<&str> {
         self.originals().find(|original| *original == path || translation(original) == path)
     }
 
-    /// The path and the text that a reader of `lang` gets for an English page.
+    /// The path and text of an English page's translation into `lang`, or else of the page itself.
     pub(super) fn in_language(&self, original: &str, lang: Lang) -> (String, &str) {
         if lang == Lang::Zh
             && let Some(text) = self.get(&translation(original))
         {
             return (translation(original), text);
         }
-        (original.to_owned(), &self.0[original])
+        (original.to_owned(), &self.by_path[original])
     }
 
     /// The IDs that the headings of a page have on the site. A translation takes those of its
     /// original, so that a link to a section works in both languages.
     pub(super) fn ids(&self, original: &str) -> Vec<String> {
-        headings(&self.0[original]).into_iter().map(|heading| heading.anchor).collect()
+        headings(&self.by_path[original]).into_iter().map(|heading| heading.anchor).collect()
     }
 
     /// The ID on the site of the heading that has `anchor` in the Markdown at `path`.
     pub(super) fn id_of(&self, path: &str, anchor: &str) -> Option<String> {
-        let at = headings(self.get(path)?).iter().position(|heading| heading.anchor == anchor)?;
-        self.ids(self.original_of(path)?).into_iter().nth(at)
+        let index =
+            headings(self.get(path)?).iter().position(|heading| heading.anchor == anchor)?;
+        self.ids(self.original_of(path)?).into_iter().nth(index)
     }
 }
 
@@ -104,8 +109,8 @@ pub fn links(text: &str) -> Vec<String> {
     links
 }
 
-/// The path in the repository and the anchor that a link in the file at `from` leads to. A link to
-/// the web has none.
+/// Resolves a relative link in the file `from` to a path in the repository and an anchor, which may
+/// be empty. `None` for an absolute URL.
 pub fn locate<'a>(from: &str, link: &'a str) -> Option<(String, &'a str)> {
     if link.contains(':') {
         return None;
@@ -114,6 +119,8 @@ pub fn locate<'a>(from: &str, link: &'a str) -> Option<(String, &'a str)> {
     if file.is_empty() {
         return Some((from.to_owned(), anchor));
     }
+
+    // Start in the folder of `from`.
     let mut parts: Vec<&str> = from.split('/').collect();
     parts.pop();
     for part in file.split('/') {

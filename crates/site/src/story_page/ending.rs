@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use figure::drawing::SceneView;
+use figure::story::Task;
 use figure::{Cure, Story, moment};
 use scenario::story::Health;
 use sim::ids::{MINUTE, SECOND};
@@ -11,69 +12,79 @@ use yew::{Html, html};
 
 use crate::pages::Place;
 
-/// What follows the lab's address for a healthy cluster, once its Regions have leaders.
+/// The lab's query for a healthy cluster to experiment with.
 const OWN_CLUSTER: &str = "?incident=own-cluster&a=8.5.8";
 
-/// Why it came to this, and what helps.
+/// The sections after a story's steps: its causes, its exercise, and its cures (the repairs that
+/// were tried). An embedded story has no exercise.
 pub(super) fn ending(story: &Story, place: Place<'_>) -> Html {
-    let (lang, glossary) = (place.lang, place.glossary());
-    let is_early = story.task.as_ref().is_some_and(|task| task.is_early);
-    let thumbnail = |step: usize| Rc::new(moment::thumbnail(&story.moments[step], lang));
+    let is_prevention = story.task.as_ref().is_some_and(|task| task.is_early);
+    let task = if place.is_embedded { None } else { story.task.as_ref() };
     html! {
         <>
-            if !story.causes.is_empty() {
-                <section class="causes" id="causes">
-                    <h2>{ lang.text("site-causes") }</h2>
-                    <ol>
-                        { for story.causes.iter().enumerate().map(|(at, cause)| html! {
-                            <li>
-                                // Two causes may be of the same moment.
-                                if !place.is_embedded
-                                    && story.causes[..at].iter().all(|one| one.step != cause.step)
-                                {
-                                    <SceneView drawing={thumbnail(cause.step)} />
-                                }
-                                <p>{ glossary.linked(cause.text.get(lang)) }</p>
-                                <a href={format!("#step-{}", cause.step + 1)}>
-                                    { lang.text("site-show-moment") }
-                                </a>
-                            </li>
-                        }) }
-                    </ol>
-                </section>
-            }
-            if let Some(task) = story.task.as_ref().filter(|_| !place.is_embedded) {
-                <section class="exercise" id="exercise">
-                    <h2>{ lang.text("site-exercise") }</h2>
-                    { moment::moment(&task.start, "goal", Html::default(), false, &glossary) }
-                    <a class="go" href={place.lab_at(&task.address)}>
-                        { lang.text(if is_early { "site-prevent" } else { "site-repair" }) }
-                    </a>
-                    <p>
-                        <a href={place.lab_at(OWN_CLUSTER)}>
-                            { lang.text("site-own-cluster") }
-                        </a>
-                    </p>
-                </section>
-            }
-            if !story.cures.is_empty() { { cures(story, is_early, place) } }
+            if !story.causes.is_empty() { { causes(story, place) } }
+            if let Some(task) = task { { exercise(task, place) } }
+            if !story.cures.is_empty() { { cures(story, is_prevention, place) } }
         </>
     }
 }
 
-/// The cures solve the exercise, so a page that has one shows them only on request.
-fn cures(story: &Story, is_early: bool, place: Place<'_>) -> Html {
+/// The list of causes, each with a link to the step that shows it.
+fn causes(story: &Story, place: Place<'_>) -> Html {
+    let lang = place.lang;
+    let glossary = place.glossary();
+    let thumbnail = |step: usize| Rc::new(moment::thumbnail(&story.moments[step], lang));
+    let items = story.causes.iter().enumerate().map(|(index, cause)| {
+        // If several causes point at one step, only the first gets its picture.
+        let is_new_step = story.causes[..index].iter().all(|earlier| earlier.step != cause.step);
+        html! {
+            <li>
+                if !place.is_embedded && is_new_step {
+                    <SceneView drawing={thumbnail(cause.step)} />
+                }
+                <p>{ glossary.linked(cause.text.get(lang)) }</p>
+                <a href={format!("#step-{}", cause.step + 1)}>{ lang.text("site-show-moment") }</a>
+            </li>
+        }
+    });
+    html! {
+        <section class="causes" id="causes">
+            <h2>{ lang.text("site-causes") }</h2>
+            <ol>{ for items }</ol>
+        </section>
+    }
+}
+
+/// The exercise: a picture of its start, and a link to the lab, where the reader repairs the
+/// cluster or prevents the damage.
+fn exercise(task: &Task, place: Place<'_>) -> Html {
+    let lang = place.lang;
+    html! {
+        <section class="exercise" id="exercise">
+            <h2>{ lang.text("site-exercise") }</h2>
+            { moment::moment(&task.start, "goal", Html::default(), false, &place.glossary()) }
+            <a class="go" href={place.lab_at(&task.address)}>
+                { lang.text(if task.is_early { "site-prevent" } else { "site-repair" }) }
+            </a>
+            <p><a href={place.lab_at(OWN_CLUSTER)}>{ lang.text("site-own-cluster") }</a></p>
+        </section>
+    }
+}
+
+/// The list of cures. They give away the exercise's solution, so a page with an exercise collapses
+/// them. `is_prevention` is set if they are applied before the damage.
+fn cures(story: &Story, is_prevention: bool, place: Place<'_>) -> Html {
     let lang = place.lang;
     let release = figure::release(story.releases[0], lang);
-    let list = html! { <ol>{ for story.cures.iter().map(|one| cure(one, place)) }</ol> };
+    let heading = if is_prevention {
+        text!(lang, "site-prevention", release)
+    } else {
+        text!(lang, "site-cures", release)
+    };
+    let list = html! { <ol>{ for story.cures.iter().map(|tried| cure(tried, place)) }</ol> };
     html! {
         <section id="cures">
-            <h2>
-                { match is_early {
-                    true => text!(lang, "site-prevention", release),
-                    false => text!(lang, "site-cures", release),
-                } }
-            </h2>
+            <h2>{ heading }</h2>
             if story.task.is_some() && !place.is_embedded {
                 <details class="solutions">
                     <summary>{ lang.text("steps-solutions") }</summary>
@@ -86,16 +97,20 @@ fn cures(story: &Story, is_early: bool, place: Place<'_>) -> Html {
     }
 }
 
+/// One cure: whether it worked and how long it took, a link to watch it, and its commands.
 fn cure(cure: &Cure, place: Place<'_>) -> Html {
     let lang = place.lang;
     let class = if cure.is_repaired() { "whole" } else { "broken" };
     let result = match cure.half.outcome() {
         Some((Health::Whole, text)) => {
-            let (result, took) = (text.get(lang), cure.took.0);
-            match took < 2 * MINUTE {
-                true if took < SECOND => result.to_owned(),
-                true => text!(lang, "cure-seconds", result, count = took.div_ceil(SECOND)),
-                false => text!(lang, "cure-minutes", result, count = took.div_ceil(MINUTE)),
+            let result = text.get(lang);
+            let took_ms = cure.took.0;
+            if took_ms < SECOND {
+                result.to_owned()
+            } else if took_ms < 2 * MINUTE {
+                text!(lang, "cure-seconds", result, count = took_ms.div_ceil(SECOND))
+            } else {
+                text!(lang, "cure-minutes", result, count = took_ms.div_ceil(MINUTE))
             }
         }
         Some((Health::Broken, text)) => text.get(lang).to_owned(),

@@ -1,4 +1,7 @@
 //! The steps of a story, and the controls that lead through them.
+//!
+//! A moment is the state after a step. A comparison story shows two releases side by side; a
+//! runbook shows the commands of each step.
 
 use explore::Comparison;
 use figure::story::Moment;
@@ -9,36 +12,41 @@ use yew::{Html, classes, html};
 
 use crate::pages::{Place, rendered};
 
-/// The moments of a story, already rendered. Their pictures take most of the time of rendering a
-/// site, so a story's page and its page for frames share them.
+/// Renders the moments of a story. Their pictures take most of a site's rendering time, so a
+/// story's page and its page for iframes share the result.
 pub(crate) fn moments(story: &Story, place: Place<'_>) -> Vec<Html> {
-    let (lang, glossary) = (place.lang, place.glossary());
-    let render = |(one, step): (&Moment, usize)| {
-        // In a runbook, a step without commands keeps their room, so that the scene stays in place.
+    let lang = place.lang;
+    let glossary = place.glossary();
+    let render = |(moment, step): (&Moment, usize)| {
+        // In a runbook, a step without commands still reserves their space, so that the scene stays
+        // in place.
         let commands =
-            html! { if story.is_runbook() { { commands(one.commands.get(lang), lang) } } };
-        rendered(moment::moment(one, &format!("step-{step}"), commands, true, &glossary))
+            html! { if story.is_runbook() { { commands(moment.commands.get(lang), lang) } } };
+        rendered(moment::moment(moment, &format!("step-{step}"), commands, true, &glossary))
     };
     let texts = story.moments.iter().zip(1..).map(render);
     texts.map(|text| Html::from_html_unchecked(text.into())).collect()
 }
 
-/// All steps; the script shows one at a time. A comparison opens on its outcome, which is step 0.
+/// The story as a slide show. All steps are in the HTML, and the script shows one at a time.
 pub(super) fn steps(
     story: &Story,
     moments: &[Html],
-    releases: &Comparison,
+    comparison: &Comparison,
     place: Place<'_>,
 ) -> Html {
     let lang = place.lang;
     let count = story.moments.len();
-    let (first, shown) = if story.is_comparison() { ("0", count) } else { ("1", 1) };
-    let (title, opening) = (story.title.get(lang), story.opening.get(lang));
-    let sides: Vec<String> = story.releases.iter().map(|it| figure::release(*it, lang)).collect();
+    // A comparison story opens on step 0, which previews the outcome by showing the last moment.
+    let (first_step, shown_moment) = if story.is_comparison() { ("0", count) } else { ("1", 1) };
+    let title = story.title.get(lang);
+    let opening = story.opening.get(lang);
+    let sides: Vec<String> =
+        story.releases.iter().map(|release| figure::release(*release, lang)).collect();
     let issue = figure::issue(&story.id).map(|(name, _)| name);
     html! {
         <article class={classes!("story", story.is_runbook().then_some("runbook"))}
-            data-story={story.id.clone()} data-first={first} data-search={search(story, place)}
+            data-story={story.id.clone()} data-first={first_step} data-search={search(story, place)}
             data-releases={story.releases.names().join(" ")} data-sides={sides.join("|")}>
             <p class="story-name">
                 if let Some(issue) = &issue { <b>{ issue }</b>{ " · " } }
@@ -53,14 +61,14 @@ pub(super) fn steps(
             // The controls come first, so that Tab reaches them before the parts of the picture.
             { controls(story, lang) }
             <div class="moments">
-                { for moments.iter().zip(1..).map(|(one, step)| html! {
-                    <div class={classes!("step", (step == shown).then_some("now"))}>
-                        { one.clone() }
+                { for moments.iter().zip(1..).map(|(moment, step)| html! {
+                    <div class={classes!("step", (step == shown_moment).then_some("now"))}>
+                        { moment.clone() }
                         { doors(story, step - 1, place) }
                     </div>
                 }) }
             </div>
-            { last_words(story, issue, releases, lang) }
+            { last_words(story, issue, comparison, lang) }
             <div class="detour" hidden=true data-title={lang.text("figure-live-cluster")}
                 data-loading={lang.text("figure-live-loading")}>
                 <button type="button" class="go">{ lang.text("figure-live-return") }</button>
@@ -77,8 +85,8 @@ pub(super) fn steps(
 
 /// The last slide, with the issue and the first release that has its fix. The script puts the
 /// causes and cures before these.
-fn last_words(story: &Story, issue: Option<String>, releases: &Comparison, lang: Lang) -> Html {
-    let fix = releases.first_fixed(&story.scenario);
+fn last_words(story: &Story, issue: Option<String>, comparison: &Comparison, lang: Lang) -> Html {
+    let fix = comparison.first_fixed(&story.scenario);
     html! {
         <div class="ending" tabindex="0">
             if issue.is_some() || fix.is_some() {
@@ -93,13 +101,16 @@ fn last_words(story: &Story, issue: Option<String>, releases: &Comparison, lang:
     }
 }
 
-/// The address of the story's cluster in the lab, if it has two releases to search.
+/// The link that opens the story's cluster in the lab for "Find a difference". `None` unless the
+/// story compares two releases.
 fn search(story: &Story, place: Place<'_>) -> Option<String> {
     story.releases.pair()?;
     let saved = Saved::opening(story.scenario.clone());
-    Some(place.lab_at(&saved.query().unwrap_or_else(|| format!("#{}", saved.link()))))
+    let run = saved.query().unwrap_or_else(|| format!("#{}", saved.link()));
+    Some(place.lab_at(&run))
 }
 
+/// The navigation of the slide show: back, a link per step, next, and full screen.
 fn controls(story: &Story, lang: Lang) -> Html {
     let count = story.moments.len();
     html! {
@@ -127,30 +138,32 @@ fn controls(story: &Story, lang: Lang) -> Html {
     }
 }
 
-/// The links below a step: its explanation, and the same moment live or in the lab.
+/// The row below a step: an expandable explanation, and links to the same moment live or in the
+/// lab.
 fn doors(story: &Story, step: usize, place: Place<'_>) -> Html {
-    let (lang, moment) = (place.lang, &story.moments[step]);
+    let lang = place.lang;
+    let moment = &story.moments[step];
     let lab = place.lab_at(&story.addresses[step]);
-    let expected = moment.is_as_expected.map(|is_as_expected| match is_as_expected {
-        true => "notes-as-expected",
-        false => "notes-not-as-expected",
+    let expectation_key = moment.is_as_expected.map(|is_as_expected| {
+        if is_as_expected { "notes-as-expected" } else { "notes-not-as-expected" }
     });
-    let more = moment.more.get(lang);
-    let typed = if story.is_runbook() { "" } else { moment.commands.get(lang) };
-    let causes = moment.halves.iter().map(|half| &half.why).find(|why| !why.is_empty());
-    // Before the first step nothing has happened that would explain it.
+    let explanation = moment.more.get(lang);
+    // A runbook already shows the commands with the step itself.
+    let command_lines = if story.is_runbook() { "" } else { moment.commands.get(lang) };
+    let causes = moment.halves.iter().map(|panel| &panel.why).find(|why| !why.is_empty());
+    // While no time has passed since the first step, there is nothing to ask "Why?" about.
     let has_reasons = causes.is_some() || story.moments[0].at < moment.at;
     let cause = |cause: &Text| html! { <li>{ cause.get(lang) }</li> };
     html! {
         <div class="doors">
-            if !more.is_empty() || !typed.is_empty() || causes.is_some() {
+            if !explanation.is_empty() || !command_lines.is_empty() || causes.is_some() {
                 <details>
                     <summary>
                         { lang.text(if has_reasons { "figure-why" } else { "figure-more" }) }
                     </summary>
                     <div tabindex="0">
-                        <p>{ place.glossary().linked_with_code(more) }</p>
-                        if !typed.is_empty() { { commands(typed, lang) } }
+                        <p>{ place.glossary().linked_with_code(explanation) }</p>
+                        if !command_lines.is_empty() { { commands(command_lines, lang) } }
                         if let Some(causes) = causes {
                             <h3>{ lang.text("figure-what-happened") }</h3>
                             <ol>
@@ -164,14 +177,14 @@ fn doors(story: &Story, step: usize, place: Place<'_>) -> Html {
             <a class="to-lab" href={lab} target={place.is_embedded.then_some("_blank")}>
                 { lang.text("figure-lab") }
             </a>
-            if let Some(expected) = expected {
-                <p class="expected">{ lang.text(expected) }</p>
+            if let Some(key) = expectation_key {
+                <p class="expected">{ lang.text(key) }</p>
             }
         </div>
     }
 }
 
-/// Lines to type, with the button that `copy.js` makes work.
+/// A block of commands with a copy button for `copy.js`. Without lines, an empty container.
 pub(super) fn commands(lines: &str, lang: Lang) -> Html {
     html! {
         <div class="commands">

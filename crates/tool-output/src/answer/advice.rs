@@ -1,4 +1,5 @@
-//! Advice in words: the lines to type, and what came of them in a copy of the cluster.
+//! Advice as text: the commands that repair a cluster, and their result when they were tried on a
+//! copy of the simulated cluster.
 
 use diagnosis::simulated::Advice;
 use serde::Serialize;
@@ -9,13 +10,13 @@ use text::{roughly, text};
 /// Advice as an operator reads it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct AdviceText {
-    /// What to type, line by line; waits are lines too. Empty where only time is missing.
+    /// The commands to type, including waits. Empty if the cluster recovers by itself.
     pub lines: Vec<String>,
-    /// The stores that can never return afterwards: it is for the case that they are lost.
+    /// The stores that can never return afterwards. The advice assumes that they are lost.
     pub gives_up: Vec<u64>,
     /// How long it took in the copy, in simulated milliseconds.
     pub takes_ms: u64,
-    /// How many acknowledged writes were lost by it in the copy.
+    /// How many acknowledged writes the repair lost in the copy.
     pub lost_writes: u64,
 }
 
@@ -29,24 +30,26 @@ impl AdviceText {
         }
     }
 
+    /// The sentence above the commands: how long the repair takes, and what it gives up.
     fn heading(&self, lang: Lang) -> String {
+        // From a minute on, round up to whole minutes.
         let time = roughly(match self.takes_ms {
             0..MINUTE => self.takes_ms,
             _ => self.takes_ms.next_multiple_of(MINUTE),
         });
+        if self.lines.is_empty() {
+            return text!(lang, "advice-wait", time);
+        }
+        if self.gives_up.is_empty() {
+            return text!(lang, "advice-fix", time);
+        }
         let stores: Vec<String> = self.gives_up.iter().map(u64::to_string).collect();
         let stores = stores.join(",");
-        match (self.lines.is_empty(), stores.is_empty()) {
-            (true, _) => text!(lang, "advice-wait", time),
-            (false, true) => text!(lang, "advice-fix", time),
-            (false, false) => {
-                text!(lang, "advice-if-lost", stores, time, writes = self.lost_writes)
-            }
-        }
+        text!(lang, "advice-if-lost", stores, time, writes = self.lost_writes)
     }
 }
 
-/// All advice in lines; that there is none, where nothing has helped.
+/// Each piece of advice as a heading with indented commands, or a note that there is no advice.
 pub fn text(advice: &[AdviceText], lang: Lang) -> String {
     if advice.is_empty() {
         return lang.text("advice-none").to_owned();

@@ -12,9 +12,10 @@ use super::pd::{group_json, replication_json};
 use super::pretty;
 use super::store::{go_duration, labels};
 
+/// The JSON that pd-ctl prints for a query of the configuration, or its error message.
 pub(super) fn answer(cluster: &Cluster, query: &ConfigQuery) -> Result<String, String> {
     let pd = cluster.pd();
-    let group = |id: &str| pd.rule_groups().into_iter().find(|group| group.id == id);
+    let find_group = |id: &str| pd.rule_groups().into_iter().find(|group| group.id == id);
     Ok(pretty(&match query {
         ConfigQuery::EnableRules => return Ok("Success!".to_owned()),
         ConfigQuery::All => {
@@ -48,9 +49,9 @@ pub(super) fn answer(cluster: &Cluster, query: &ConfigQuery) -> Result<String, S
             let rule = pd.rules().iter().find(|rule| rule.name() == (group.as_str(), id.as_str()));
             rule_json(rule.ok_or("[404] \"[PD:placement:ErrRuleNotFound]rule not found\"")?)
         }
-        ConfigQuery::RuleGroup(id) => group_json(&group(id).ok_or("[404] null")?),
+        ConfigQuery::RuleGroup(id) => group_json(&find_group(id).ok_or("[404] null")?),
         ConfigQuery::Bundle(id) => {
-            bundle(cluster, group(id).unwrap_or_else(|| RuleGroup::named(id)))
+            bundle(cluster, find_group(id).unwrap_or_else(|| RuleGroup::named(id)))
         }
         ConfigQuery::Bundles => {
             pd.rule_groups().into_iter().map(|group| bundle(cluster, group)).collect()
@@ -64,7 +65,7 @@ fn list_or_null(items: impl Iterator<Item = Value>) -> Value {
     if items.is_empty() { Value::Null } else { items.into() }
 }
 
-/// Thousandths as a JSON number.
+/// Formats thousandths as a JSON number: 800 as `0.8`, and 2000 as `2`.
 pub(super) fn ratio(thousandths: u64) -> Value {
     match thousandths % ONE {
         0 => json!(thousandths / ONE),
@@ -72,9 +73,10 @@ pub(super) fn ratio(thousandths: u64) -> Value {
     }
 }
 
-/// PD: `ScheduleConfig`.
+/// The `schedule` section of the configuration. PD: `ScheduleConfig`.
 fn schedule(cluster: &Cluster) -> Value {
     let config = cluster.pd().config();
+    // Without a limit of its own, the number of keys follows from the size limit.
     let merge_keys = match config.max_merge_region_keys {
         0 => config.max_merge_region_mib * 10_000,
         keys => keys,
@@ -100,7 +102,7 @@ fn schedule(cluster: &Cluster) -> Value {
     fields
 }
 
-/// PD: `ReplicationModeConfig`. The last two options cannot be set here.
+/// The replication mode's settings. PD: `ReplicationModeConfig`.
 fn replication_mode(cluster: &Cluster) -> Value {
     let replication = cluster.pd().replication();
     let [(primary, primary_replicas), (dr, dr_replicas)] = replication.centres();
@@ -113,19 +115,23 @@ fn replication_mode(cluster: &Cluster) -> Value {
             "primary-replicas": primary_replicas,
             "dr-replicas": dr_replicas,
             "wait-store-timeout": go_duration(replication.wait_store_ms()),
+            // The simulation cannot change these two.
             "wait-recover-timeout": "0s",
             "pause-region-split": "false",
         },
     })
 }
 
+/// The configuration of the evict-leader scheduler, or PD's error if there is no such scheduler.
 fn evict_leader(cluster: &Cluster) -> Result<Value, String> {
     let pd = cluster.pd();
-    pd.evicting_since().ok_or("[404] scheduler not found")?;
+    if pd.evicting_since().is_none() {
+        return Err("[404] scheduler not found".to_owned());
+    }
     let all_keys = json!([{"end-key": "", "start-key": ""}]);
     let stores = pd.evicted_stores().map(|store| (store.to_string(), all_keys.clone()));
     let mut fields = json!({"store-id-ranges": Value::from_iter(stores)});
-    if PdCommands::EvictBatch <= cluster.knobs().pd_commands {
+    if cluster.knobs().pd_commands >= PdCommands::EvictBatch {
         fields["batch"] = json!(pd.evict_batch());
     }
     Ok(fields)

@@ -1,5 +1,6 @@
-//! The answers of a host's shell about its disks and services. A lost disk has been replaced by
-//! an empty one, which is mounted; an unmounted one is listed only by `lsblk`.
+//! The output of shell commands about a host's disks and services: `df`, `lsblk`, `/etc/fstab` and
+//! `systemctl status`. A lost disk has been replaced by an empty one, which is mounted. An
+//! unmounted disk is listed by `lsblk` but not by `df`.
 
 use commands::HostQuery;
 use sim::disk::{DiskSpace, GIB, TIB};
@@ -12,7 +13,8 @@ const ROOT: DiskSpace = DiskSpace { capacity_mib: 40 * GIB, used_mib: 0, availab
 /// A made-up size for the files of a store without replicas. Only a lost disk is empty.
 const OWN_FILES_MIB: u64 = 12;
 
-/// The answer of each selected host, in TiUP's frame for `tiup cluster exec`.
+/// Runs a query on the selected hosts. Only `tiup cluster exec` can select more than one; it puts a
+/// heading above the output of each.
 /// TiUP: `pkg/cluster/manager/exec.go`.
 pub(super) fn answer(
     cluster: &Cluster,
@@ -26,19 +28,21 @@ pub(super) fn answer(
             return Err(HostFault::NoUnit(unit.clone()).into());
         }
     }
+
     if let Hosts::Exec(_) = selected {
-        let framed = hosts.iter().map(|host| {
+        let sections = hosts.iter().map(|host| {
             let output = output(cluster, host, query);
             format!("Outputs of {} on {}:\nstdout:\n{output}", query.text(), host.name)
         });
-        return Ok(framed.collect::<Vec<_>>().join("\n\n"));
+        return Ok(sections.collect::<Vec<_>>().join("\n\n"));
     }
     match hosts.as_slice() {
         [host] => Ok(output(cluster, host, query)),
-        all => Err(HostFault::Ambiguous(all.iter().map(|it| it.name.clone()).collect()).into()),
+        _ => Err(HostFault::Ambiguous(hosts.iter().map(|host| host.name.clone()).collect()).into()),
     }
 }
 
+/// The output of a query on one host.
 fn output(cluster: &Cluster, host: &Host<'_>, query: &HostQuery) -> String {
     let lines = match query {
         HostQuery::Df(path) => df(cluster, host, path.as_deref()),
@@ -49,22 +53,27 @@ fn output(cluster: &Cluster, host: &Host<'_>, query: &HostQuery) -> String {
     lines.join("\n")
 }
 
+/// The output of `df -h`: all mounted file systems, or only the one that holds `path`.
 fn df(cluster: &Cluster, host: &Host<'_>, path: Option<&str>) -> Vec<String> {
+    // The device, space and mount point of each file system.
     let mut mounted = vec![("sda".to_owned(), ROOT, "/".to_owned())];
     for (disk, store) in host.disks().filter(|(_, store)| !store.is_unmounted()) {
         let mut space = cluster.disk(store.id()).expect("the store is the cluster's");
+        // Even a store without replicas has some files on its disk.
         if !store.has_lost_disk() {
-            let rest = space.capacity_mib.saturating_sub(OWN_FILES_MIB);
-            space.available_mib = space.available_mib.min(rest);
+            let max_available_mib = space.capacity_mib.saturating_sub(OWN_FILES_MIB);
+            space.available_mib = space.available_mib.min(max_available_mib);
         }
         mounted.push((disk, space, data_dir(store.id())));
     }
-    // A path is on the file system that is mounted nearest above it.
+
+    // A path belongs to the nearest mount point above it, or else to the root disk.
     if let Some(path) = path {
         let is_above = |directory: &str| format!("{path}/").starts_with(&format!("{directory}/"));
         let nearest = mounted.iter().rposition(|(.., directory)| is_above(directory));
         mounted = vec![mounted.swap_remove(nearest.unwrap_or(0))];
     }
+
     let mut lines = vec!["Filesystem      Size  Used Avail Use% Mounted on".to_owned()];
     for (disk, DiskSpace { capacity_mib, available_mib, .. }, directory) in mounted {
         let used_mib = capacity_mib - available_mib;
@@ -77,23 +86,24 @@ fn df(cluster: &Cluster, host: &Host<'_>, path: Option<&str>) -> Vec<String> {
     lines
 }
 
+/// The output of `lsblk`: the root disk, then each store's data disk, mounted or not.
 fn lsblk(cluster: &Cluster, host: &Host<'_>) -> Vec<String> {
-    let row = |name: &str, numbers: &str, mib: u64, directory: &str| {
+    let row = |name: &str, major_minor: &str, mib: u64, directory: &str| {
         let size = human(mib).replace(".0", "");
-        format!("{name:<7} {numbers:<7}  0 {size:>5}  0 disk {directory}").trim_end().to_owned()
+        format!("{name:<7} {major_minor:<7}  0 {size:>5}  0 disk {directory}").trim_end().to_owned()
     };
     let heading = "NAME    MAJ:MIN RM  SIZE RO TYPE MOUNTPOINT".to_owned();
     let mut lines = vec![heading, row("sda", "  8:0", ROOT.capacity_mib, "/")];
-    for (nth, (disk, store)) in host.disks().enumerate() {
+    for (index, (disk, store)) in host.disks().enumerate() {
         let space = cluster.disk(store.id()).expect("the store is the cluster's");
         let directory = if store.is_unmounted() { String::new() } else { data_dir(store.id()) };
-        lines.push(row(&disk, &format!("259:{nth}"), space.capacity_mib, &directory));
+        lines.push(row(&disk, &format!("259:{index}"), space.capacity_mib, &directory));
     }
     lines
 }
 
-/// The options are those that TiDB's documentation asks for. With `nofail`, a host boots even if
-/// its data disk is not ready.
+/// The lines of `/etc/fstab`, with the mount options that TiDB's documentation asks for. With
+/// `nofail`, a host boots even if its data disk is not ready.
 fn fstab(host: &Host<'_>) -> Vec<String> {
     let mut lines = vec!["/dev/sda / ext4 defaults 0 1".to_owned()];
     for (disk, store) in host.disks() {
@@ -103,6 +113,7 @@ fn fstab(host: &Host<'_>) -> Vec<String> {
     lines
 }
 
+/// The first lines of `systemctl status`.
 fn status(host: &Host<'_>, unit: &str) -> Vec<String> {
     let is_running = host.is_active(unit) == Some(true);
     let state = if is_running { "active (running)" } else { "inactive (dead)" };
@@ -113,7 +124,7 @@ fn status(host: &Host<'_>, unit: &str) -> Vec<String> {
 /// A size as `df -h` prints it: rounded up, with a decimal place below 10.
 fn human(mib: u64) -> String {
     let units = [("T", TIB), ("G", GIB), ("M", 1)];
-    let Some((name, unit)) = units.into_iter().find(|(_, unit)| *unit <= mib) else {
+    let Some((name, unit)) = units.into_iter().find(|(_, unit)| mib >= *unit) else {
         return "0".to_owned();
     };
     let tenths = (mib * 10).div_ceil(unit);

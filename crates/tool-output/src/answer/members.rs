@@ -6,10 +6,13 @@ use sim::{Cluster, PdMemberId, Release};
 
 use super::{pretty, without_pd};
 
-/// Unlike other questions, these are also answered by a PD with the ID of another cluster.
+/// The output of `pd-ctl member`, `member leader show` or `health`. These need a PD leader, but
+/// unlike other queries they also work if PD has the ID of another cluster.
 pub(super) fn answer(cluster: &Cluster, query: MemberQuery) -> Result<String, String> {
-    let (pd, members) = (cluster.pd(), cluster.pd().members());
+    let pd = cluster.pd();
+    let members = pd.members();
     let Some(leader) = pd.leader() else { return Err(without_pd(cluster).unwrap_or_default()) };
+
     let deployed = |member: PdMemberId| {
         let mut fields = member_json(member);
         fields["deploy_path"] = json!(format!("{}/bin", deploy_dir(member)));
@@ -24,6 +27,7 @@ pub(super) fn answer(cluster: &Cluster, query: MemberQuery) -> Result<String, St
             "health": members.is_running(member),
         })
     };
+
     Ok(pretty(&match query {
         MemberQuery::All => json!({
             "header": {"cluster_id": pd.cluster_id()},
@@ -41,6 +45,7 @@ pub(super) fn deploy_dir(member: PdMemberId) -> String {
     format!("/pd/{member}")
 }
 
+/// A PD member's name, etcd ID and URLs.
 fn member_json(member: PdMemberId) -> Value {
     json!({
         "name": member.name(),

@@ -1,8 +1,12 @@
-//! What the real tools answer to questions about a cluster: pd-ctl's JSON and TiDB's tables.
+//! The output of the real tools for a simulated cluster: pd-ctl, tikv-ctl, SQL, TiUP and the shell.
 //!
-//! Names and order of fields are the real ones, so that what reads the tools' output reads this.
-//! What has no meaning here is left out where the tools leave it out too (a version, a hash), and
-//! 0 elsewhere (flows).
+//! Start at [`query`] for requests that only read, [`command_output`] for commands that the cluster
+//! has carried out, and [`refused()`] for those that it has refused. Each submodule covers one tool
+//! or subject.
+//!
+//! Fields have their real names and order, so that scripts written for the real tools can read this
+//! output. Values that are not simulated are omitted where the tools may omit them too (a version,
+//! a hash), and 0 elsewhere (read and write flows).
 
 mod advice;
 mod config;
@@ -47,12 +51,12 @@ pub use sql::{count_rows, select, table_regions};
 pub use store::{store, store_limits, stores, stores_shown};
 pub use tikv_ctl::raft_region;
 
-/// What the real tool prints about `command`, which `cluster` has carried out.
+/// The real tool's output for `command`, which `cluster` has just carried out.
 ///
 /// # Errors
-/// PD's refusal, where it carries out a part and then refuses the rest.
+/// The command succeeded only in part, or a store that it restarted has failed to start.
 pub fn accepted(cluster: &Cluster, command: &Command, lang: Lang) -> Result<String, Refusal> {
-    // A shell command cannot be resolved again, since it has changed what it would find.
+    // Do not resolve a shell command again: running it has changed the state that it refers to.
     if let Command::Machine(MachineCommand::OnHost(_, action)) = command {
         return match action {
             HostAction::TikvCtl(_, edit) => {
@@ -61,6 +65,8 @@ pub fn accepted(cluster: &Cluster, command: &Command, lang: Lang) -> Result<Stri
             HostAction::Mount(_) | HostAction::Systemctl(..) => Ok("ok".to_owned()),
         };
     }
+
+    // Some commands have an output of their own, which depends on their effect.
     let command = &*cluster.resolve(command)?;
     if let Command::Machine(MachineCommand::Restart(stores)) = command {
         check_started(cluster, stores)?;
@@ -87,22 +93,25 @@ pub fn accepted(cluster: &Cluster, command: &Command, lang: Lang) -> Result<Stri
     if *command == Command::Pd(PdCommand::RemoveTombstone) {
         return store::remove_tombstone(cluster);
     }
-    let reply = match is_second_eviction(cluster, command) {
-        true => "Success! The scheduler has been applied to the store.",
-        false => commands::reply(command),
+
+    // All others have a fixed reply, whose success message pd-ctl prints differently by release.
+    let reply = if is_second_eviction(cluster, command) {
+        "Success! The scheduler has been applied to the store."
+    } else {
+        commands::reply(command)
     };
-    let has_words = reply.starts_with("Success! ");
+    let has_message = reply.starts_with("Success! ");
     Ok(match cluster.knobs().answer_words {
-        AnswerWords::Bare if has_words => "Success!".to_owned(),
-        AnswerWords::StrayQuote if has_words => format!("{reply}\""),
+        AnswerWords::Bare if has_message => "Success!".to_owned(),
+        AnswerWords::StrayQuote if has_message => format!("{reply}\""),
         AnswerWords::Bare | AnswerWords::StrayQuote | AnswerWords::Full => reply.to_owned(),
     })
 }
 
-/// The error of a store that has not come back from its restart.
+/// Returns the error of any of `stores` that has failed to start since the latest command.
 fn check_started(cluster: &Cluster, stores: &[StoreId]) -> Result<(), Refusal> {
-    let latest = cluster.events().iter().rev().map(|event| &event.kind);
-    for kind in latest.take_while(|kind| !matches!(kind, EventKind::Commanded(_))) {
+    let newest_first = cluster.events().iter().rev().map(|event| &event.kind);
+    for kind in newest_first.take_while(|kind| !matches!(kind, EventKind::Commanded(_))) {
         if let EventKind::StoreStartFailed { store, error } = kind
             && stores.contains(store)
         {
@@ -112,27 +121,32 @@ fn check_started(cluster: &Cluster, stores: &[StoreId]) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// Whether evict-leader ran already for one store when it was asked for. PD has one such scheduler.
+/// Whether `command` added a store to an evict-leader scheduler that already existed. PD has only
+/// one such scheduler, for all stores.
 fn is_second_eviction(cluster: &Cluster, command: &Command) -> bool {
     let Command::Pd(PdCommand::AddScheduler(Scheduler::EvictLeader(_))) = command else {
         return false;
     };
-    let is_it = |event: &Event| event.kind == EventKind::Commanded(command.clone());
-    let asked = cluster.events().iter().rposition(is_it).map(|id| EventId(id as u64));
-    cluster.pd().evicting_since() != asked
+    let is_this_command = |event: &Event| event.kind == EventKind::Commanded(command.clone());
+    let command_event =
+        cluster.events().iter().rposition(is_this_command).map(|index| EventId(index as u64));
+    // `evicting_since` is the event of the command that created the scheduler.
+    cluster.pd().evicting_since() != command_event
 }
 
-/// The answer to a question.
-/// The filter of `--jq` is left to the caller: see [`Query::jq`].
+/// The output of a read-only request. The caller applies the `--jq` filter: see [`Query::jq`].
 ///
 /// # Errors
 /// The real tool's error, for example where PD does not answer.
-pub fn query(cluster: &Cluster, asked: &Query, lang: Lang) -> Result<String, String> {
-    if let Some(silence) = without_pd(cluster).filter(|_| asked.asks_pd()) {
-        return Err(silence);
+pub fn query(cluster: &Cluster, request: &Query, lang: Lang) -> Result<String, String> {
+    if request.asks_pd()
+        && let Some(error) = without_pd(cluster)
+    {
+        return Err(error);
     }
-    let qualified = |table| cluster.tidb().qualified(table).map_err(|fault| fault.to_string());
-    Ok(match asked {
+
+    let qualified = |table| cluster.tidb().qualified(table).map_err(|error| error.to_string());
+    Ok(match request {
         Query::Stores(states) => stores(cluster, states),
         Query::StoresShown(status) => stores_shown(cluster, status)?,
         Query::Store(id) => store(cluster, *id)?,
@@ -141,8 +155,8 @@ pub fn query(cluster: &Cluster, asked: &Query, lang: Lang) -> Result<String, Str
         Query::RegionsByKey => regions_by_key(cluster),
         Query::Siblings(id) => siblings(cluster, *id)?,
         Query::TopRegions(top, count) => top_regions(cluster, *top, *count),
-        // jq is not the simulation's: who asks has it.
-        Query::Jq { query: of, .. } => query(cluster, of, lang)?,
+        // The caller applies the `--jq` filter.
+        Query::Jq { query: inner, .. } => query(cluster, inner, lang)?,
         Query::Region(id) => region(cluster, *id),
         Query::RegionOfKey(key) => region_of_key(cluster, key),
         Query::RegionsOnStore(store) => regions_on(cluster, *store),
@@ -156,23 +170,25 @@ pub fn query(cluster: &Cluster, asked: &Query, lang: Lang) -> Result<String, Str
         Query::RulesOfRegion(region) => rules_of_region(cluster, *region)?,
         Query::Schedulers => schedulers(cluster),
         Query::RuleGroups => rule_groups(cluster),
-        Query::Select(asked) => select(cluster, asked)?,
+        Query::Select(statement) => select(cluster, statement)?,
         Query::TableRegions { table, vertical } => {
             table_regions(cluster, &qualified(table)?, *vertical)?
         }
         Query::Nodes(nodes) => tiup::display(cluster, nodes),
-        Query::Members(asked) => members::answer(cluster, *asked)?,
+        Query::Members(subquery) => members::answer(cluster, *subquery)?,
         Query::TiupOutput => tiup::output(cluster, lang),
-        Query::Host(hosts, asked) => {
-            host::answer(cluster, hosts, asked).map_err(|error| refused(cluster, &error, lang))?
-        }
+        Query::Host(hosts, subquery) => host::answer(cluster, hosts, subquery)
+            .map_err(|error| refused(cluster, &error, lang))?,
         Query::File(name) => match cluster.file(name) {
             Some(document) => commands::file_text(document),
             None => return Err(format!("cat: {name}: No such file or directory")),
         },
-        Query::Config(asked) => config::answer(cluster, asked)?,
-        Query::Piped(of, _) if of.jq().is_some() => query(cluster, of, lang)?,
-        Query::Piped(of, filters) => LineFilter::apply_all(filters, &query(cluster, of, lang)?),
+        Query::Config(subquery) => config::answer(cluster, subquery)?,
+        // Line filters come after jq, so with jq the caller applies them, too.
+        Query::Piped(inner, _) if inner.jq().is_some() => query(cluster, inner, lang)?,
+        Query::Piped(inner, filters) => {
+            LineFilter::apply_all(filters, &query(cluster, inner, lang)?)
+        }
         Query::RaftRegion { at, region } => raft_region(cluster, at, *region, lang)?,
         Query::CountRows { table, from } => count_rows(cluster, &qualified(table)?, *from)?,
         Query::Precheck(table) => precheck(cluster, table, lang)?,

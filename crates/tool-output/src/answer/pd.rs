@@ -18,38 +18,41 @@ use crate::WallClock;
 
 const SHOWN: [&str; 3] = OperatorKind::SHOWN;
 
-/// `pd-ctl operator show [kind]`. PD makes a list of a kind only when it finds one.
+/// `pd-ctl operator show [kind]`. With a kind, PD creates the list only for a match, so an empty
+/// result is `null`.
 pub fn operators(cluster: &Cluster, kind: Option<&str>) -> String {
     let is_shown = |operator: &&Operator| {
         kind.is_none_or(|kind| SHOWN.contains(&kind) && operator.flags().contains(&kind))
     };
     let shown = cluster.pd().operators().filter(is_shown);
     let shown: Vec<Value> = shown.map(|operator| json!(show(operator))).collect();
-    match (kind, shown.is_empty()) {
-        (Some(_), true) => Value::Null.to_string(),
-        (Some(_), false) | (None, _) => pretty(&shown.into()),
+    if kind.is_some() && shown.is_empty() {
+        return Value::Null.to_string();
     }
+    pretty(&shown.into())
 }
 
-/// `pd-ctl operator check 52973`: the operator of a region, or the last that it had.
+/// `pd-ctl operator check 52973`: a Region's running operator, or else its most recent one.
 ///
 /// # Errors
-/// pd-ctl's answer where PD knows of none.
+/// PD knows of no operator for the Region.
 pub fn operator(cluster: &Cluster, region: RegionId) -> Result<String, String> {
-    let said = |status, operator: &Operator, end| {
-        json!(format!("status: {status}, operator: {}{end}", show(operator))).to_string()
+    let format_status = |status, operator: &Operator, suffix| {
+        json!(format!("status: {status}, operator: {}{suffix}", show(operator))).to_string()
     };
     if let Some(operator) = cluster.pd().operator(region) {
-        return Ok(said("RUNNING", operator, ""));
+        return Ok(format_status("RUNNING", operator, ""));
     }
-    let none = || Refusal::NoOperator(region).text(cluster.knobs().answer_words);
-    let (end, operator) = cluster.pd().last_operator(cluster.now(), region).ok_or_else(none)?;
+
+    let no_operator = || Refusal::NoOperator(region).text(cluster.knobs().answer_words);
+    let (end, operator) =
+        cluster.pd().last_operator(cluster.now(), region).ok_or_else(no_operator)?;
     Ok(match end {
-        OperatorEnd::Success => said("SUCCESS", operator, " finished"),
-        OperatorEnd::Timeout => said("TIMEOUT", operator, " timeout"),
-        OperatorEnd::Canceled => said("CANCEL", operator, ""),
-        OperatorEnd::Replaced => said("REPLACE", operator, ""),
-        OperatorEnd::Expired => said("TIMEOUT", operator, ""),
+        OperatorEnd::Success => format_status("SUCCESS", operator, " finished"),
+        OperatorEnd::Timeout => format_status("TIMEOUT", operator, " timeout"),
+        OperatorEnd::Canceled => format_status("CANCEL", operator, ""),
+        OperatorEnd::Replaced => format_status("REPLACE", operator, ""),
+        OperatorEnd::Expired => format_status("TIMEOUT", operator, ""),
     })
 }
 
@@ -60,10 +63,10 @@ fn show(operator: &Operator) -> String {
 /// `curl …/pd/api/v1/replication_mode/status`. PD: `GetReplicationStatusHTTP`.
 pub fn replication_status(cluster: &Cluster) -> String {
     let replication = cluster.pd().replication();
-    // In the mode `majority` all of it is there, and empty.
+    // In `majority` mode there is no status, but PD still prints the fields, with empty values.
     let status = replication.status();
     let mut fields = json!({
-        "label_key": status.map_or("", |_| replication.label_key()),
+        "label_key": if status.is_some() { replication.label_key() } else { "" },
         "state": status.map_or("", |status| status.state.name()),
     });
     if let Some(status) = status {
@@ -74,7 +77,7 @@ pub fn replication_status(cluster: &Cluster) -> String {
     pretty(&json!({"mode": replication.mode().name(), "dr-auto-sync": fields}))
 }
 
-/// What pd-ctl prints while PD does not answer; `None` if it does.
+/// pd-ctl's error message while PD is unavailable; `None` if PD answers.
 pub fn without_pd(cluster: &Cluster) -> Option<String> {
     cluster.pd().silence().map(|fault| fault.to_string())
 }
@@ -82,10 +85,10 @@ pub fn without_pd(cluster: &Cluster) -> Option<String> {
 /// `pd-ctl unsafe remove-failed-stores show`.
 ///
 /// # Errors
-/// pd-ctl's answer in a release that cannot recover online.
+/// The release has no online unsafe recovery.
 pub fn recovery(cluster: &Cluster) -> Result<String, String> {
-    let known = cluster.pd().recovery().check_online();
-    known.map(|()| pretty(&recovery_json(cluster))).map_err(|refusal| refusal.to_string())
+    cluster.pd().recovery().check_online().map_err(|refusal| refusal.to_string())?;
+    Ok(pretty(&recovery_json(cluster)))
 }
 
 /// The array that `unsafe remove-failed-stores show` prints.
@@ -94,14 +97,15 @@ pub fn recovery_json(cluster: &Cluster) -> Value {
     stages.iter().map(stage_json).collect()
 }
 
-/// An entry of it. PD also logs it when a stage begins.
+/// One stage in the output of `unsafe remove-failed-stores show`. PD logs the same JSON when the
+/// stage begins.
 pub(crate) fn stage_json(stage: &StageOutput) -> Value {
     let mut fields = json!({"info": stage.info});
     if let Some(at) = stage.time {
         fields["time"] = json!(WallClock::at(at).in_recovery_output());
     }
     if !stage.actions.is_empty() {
-        // Go sorts the keys as texts: `store 503` comes before `store 6`.
+        // Go sorts the keys as strings: `store 503` comes before `store 6`.
         let actions = stage.actions.iter().map(|(id, lines)| (format!("store {id}"), json!(lines)));
         fields["actions"] = actions.collect();
         fields["actions"].sort_all_objects();
@@ -117,6 +121,7 @@ pub fn replication(cluster: &Cluster) -> String {
     pretty(&replication_json(cluster))
 }
 
+/// The `replication` section of the configuration, most of which comes from the default rule.
 pub(super) fn replication_json(cluster: &Cluster) -> Value {
     let rule = cluster.pd().default_rule();
     json!({
@@ -134,24 +139,25 @@ pub fn placement_rules(cluster: &Cluster, group: Option<&str>) -> String {
     let rules = cluster.pd().rules().iter();
     let shown = rules.filter(|rule| group.is_none_or(|group| rule.group.id == group));
     let shown: Vec<Value> = shown.map(|rule| rule_json(rule)).collect();
-    match (group, shown.is_empty()) {
-        // A group that PD does not know.
-        (Some(_), true) => Value::Null.to_string(),
-        (Some(_), false) | (None, _) => pretty(&shown.into()),
+    // PD answers `null` for an unknown group.
+    if group.is_some() && shown.is_empty() {
+        return Value::Null.to_string();
     }
+    pretty(&shown.into())
 }
 
 /// `pd-ctl config placement-rules show --region=52973`. PD: `GetRulesByRegion`.
 ///
 /// # Errors
-/// PD's answer where it has no such region.
+/// PD has no such Region.
 pub fn rules_of_region(cluster: &Cluster, region: RegionId) -> Result<String, String> {
     let Some(info) = cluster.pd().region(region) else {
         return Err(Refusal::text_of_missing_region(region, cluster.knobs().answer_words));
     };
-    let rules = cluster.pd().rules_for(&info.region);
-    let rules = rules.map(|rules| pretty(&rules.iter().map(|rule| rule_json(rule)).collect()));
-    Ok(rules.unwrap_or_else(|| Value::Null.to_string()))
+    Ok(match cluster.pd().rules_for(&info.region) {
+        Some(rules) => pretty(&rules.iter().map(|rule| rule_json(rule)).collect()),
+        None => Value::Null.to_string(),
+    })
 }
 
 /// `pd-ctl config placement-rules rule-group show`.
@@ -159,6 +165,7 @@ pub fn rule_groups(cluster: &Cluster) -> String {
     pretty(&cluster.pd().rule_groups().iter().map(group_json).collect())
 }
 
+/// A placement rule group. Like PD, this omits fields that have their default value.
 pub(super) fn group_json(group: &RuleGroup) -> Value {
     let mut fields = json!({"id": group.id});
     if group.index != 0 {
@@ -170,45 +177,49 @@ pub(super) fn group_json(group: &RuleGroup) -> Value {
     fields
 }
 
-/// `pd-ctl scheduler show`: those that are modelled.
+/// `pd-ctl scheduler show`. Lists only the schedulers that are simulated.
 pub fn schedulers(cluster: &Cluster) -> String {
     pretty(&cluster.pd().schedulers().collect())
 }
 
-/// `metrics pd`: gauges of PD as Prometheus reads them. PD: `pkg/statistics`.
+/// `metrics pd`: PD's gauges in Prometheus's text format. PD: `pkg/statistics`.
 pub fn metrics(cluster: &Cluster) -> String {
     let mut out = String::new();
-    let mut gauge = |name: &str, help: &str, values: &[(&str, u64)]| {
+    let mut write_gauge = |name: &str, help: &str, values: &[(&str, u64)]| {
         let _ = writeln!(out, "# HELP {name} {help}\n# TYPE {name} gauge");
         for (label, value) in values {
             let _ = writeln!(out, "{name}{{type=\"{label}\"}} {value}");
         }
     };
-    let count = |check| cluster.pd().regions_with(check).count() as u64;
-    let regions = RegionCheck::ALL.map(|check| (check.metric(), count(check)));
-    gauge("pd_regions_status", "Status of the regions.", &regions);
-    let shown = |status| {
+
+    let region_count = |check| cluster.pd().regions_with(check).count() as u64;
+    let regions = RegionCheck::ALL.map(|check| (check.metric(), region_count(check)));
+    write_gauge("pd_regions_status", "Status of the regions.", &regions);
+
+    let store_count = |status| {
         let records = cluster.pd().stores().values();
         records.filter(|record| record.status(cluster.now()) == status).count() as u64
     };
-    let stores = StoreStatus::ALL.map(|status| (store_metric(status), shown(status)));
-    gauge("pd_cluster_status", "Status of the cluster.", &stores);
+    let stores = StoreStatus::ALL.map(|status| (store_metric(status), store_count(status)));
+    write_gauge("pd_cluster_status", "Status of the cluster.", &stores);
+
     out + &operator_metrics(cluster)
 }
 
-/// How many operators PD has made and what became of them, and how many run. PD counts only the
-/// former: `pkg/schedule/operator/metrics.go`. Each that runs is in `operator show`.
+/// PD's counter of operators by event and type (PD: `pkg/schedule/operator/metrics.go`), and a
+/// gauge of the running operators, which the real PD does not have.
 fn operator_metrics(cluster: &Cluster) -> String {
     let running = cluster.pd().operators().count();
     let mut counts: SortedMap<(&str, &str), u64> = SortedMap::new();
     for event in cluster.events() {
-        let counted = match &event.kind {
+        let key = match &event.kind {
             EventKind::OperatorCreated { name, .. } => ("create", name.name()),
             EventKind::OperatorEnded { name, status, .. } => (end_metric(*status), name.name()),
             _ => continue,
         };
-        counts.insert(counted, counts.get(&counted).map_or(1, |count| count + 1));
+        counts.insert(key, counts.get(&key).map_or(1, |count| count + 1));
     }
+
     let mut out = format!(
         "# HELP regionscope_running_operators Operators that are running. No metric of PD.\n\
          # TYPE regionscope_running_operators gauge\n\

@@ -1,27 +1,28 @@
-//! `precheck`: the health check in words, and what to do about it.
+//! The `precheck` query: checks whether a table is healthy enough to change its TiFlash replicas,
+//! and gives advice on repairs. Advice is first tried on copies of the simulated cluster.
 
 use diagnosis::simulated::Advisor;
 use diagnosis::words::{self, issue_words};
 use serde::Serialize;
-use sim::health::recovery::{Obstacle, Recovery};
+use sim::health::recovery::Obstacle;
 use sim::health::{HealthIssue, Scope};
 use sim::{Cluster, Refusal};
 use text::{Lang, text};
 
 use super::advice::{self, AdviceText};
 
-/// How much happens in a copy of the cluster between two words of progress.
+/// How many items a copy of the cluster simulates between two progress callbacks.
 const SLICE_ITEMS: usize = 10_000;
 
-/// What the health check of a table found.
+/// The result of a table's health check.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Precheck {
     pub table: String,
-    /// Whether nothing speaks against changing its replicas now.
+    /// Whether it is safe to change the table's replicas now.
     pub healthy: bool,
-    /// What does.
+    /// The issues that make the table unhealthy.
     pub findings: Vec<IssueText>,
-    /// What to do about it: see [`Precheck::advise`].
+    /// How to repair the issues. `None` until [`Precheck::add_advice`] has run.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub advice: Option<Vec<AdviceText>>,
     /// Why unsafe recovery is not among the advice, although Regions have lost their majority.
@@ -37,6 +38,7 @@ pub struct IssueText {
     pub region: Option<u64>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub store: Option<u64>,
+    /// The issue as a sentence.
     pub what: String,
     /// Deprecated: the table's advice as text. See docs/compatibility.md.
     pub mend: String,
@@ -45,16 +47,16 @@ pub struct IssueText {
 /// `precheck tpcc.stock`: a line for each issue.
 ///
 /// # Errors
-/// TiDB's answer where there is no such table.
+/// TiDB's error message if there is no such table.
 pub fn precheck(cluster: &Cluster, table: &str, lang: Lang) -> Result<String, String> {
-    Precheck::of(cluster, table, lang).map(|found| found.text(lang))
+    Precheck::of(cluster, table, lang).map(|precheck| precheck.text(lang))
 }
 
 impl Precheck {
-    /// Checks a table.
+    /// Checks a table's health. The result has no advice yet.
     ///
     /// # Errors
-    /// TiDB's answer where there is no such table.
+    /// TiDB's error message if there is no such table.
     pub fn of(cluster: &Cluster, table: &str, lang: Lang) -> Result<Precheck, String> {
         let issues = cluster.health(table);
         let issues = issues.ok_or_else(|| Refusal::UnknownTable(table.to_owned()).to_string())?;
@@ -65,37 +67,37 @@ impl Precheck {
             what: issue_words(issue, lang),
             mend: String::new(),
         };
-        let (healthy, table) = (issues.is_empty(), table.to_owned());
         let findings = issues.iter().map(finding).collect();
-        let recovery =
-            (!healthy).then(|| cluster.recovery_of_stopped()).filter(Recovery::is_needed);
-        // PD stops hearing from a stopped store within 20 s, and the advice waits for that.
-        let lasts =
-            |it: &&Obstacle| !matches!(it, Obstacle::StillUp(_) | Obstacle::OfflineNamed(_));
-        let obstacles = recovery.iter().flat_map(|recovery| &recovery.obstacles).filter(lasts);
-        let withheld = obstacles.map(|obstacle| words::obstacle(obstacle, lang)).collect();
-        Ok(Precheck { table, healthy, findings, advice: None, withheld })
+        let healthy = issues.is_empty();
+        let withheld = if healthy { Vec::new() } else { lasting_recovery_obstacles(cluster, lang) };
+        Ok(Precheck { table: table.to_owned(), healthy, findings, advice: None, withheld })
     }
 
-    /// Adds what to do, which is tried in copies of the cluster. That may take seconds: `goes_on`
-    /// is called again and again meanwhile.
-    pub fn advise(&mut self, cluster: &Cluster, mut goes_on: impl FnMut()) {
-        let Some(table) = cluster.tidb().table(&self.table).filter(|_| !self.healthy) else {
+    /// Adds advice for an unhealthy table. Trying it on copies of the cluster may take seconds, so
+    /// `on_progress` is called regularly.
+    pub fn advise(&mut self, cluster: &Cluster, mut on_progress: impl FnMut()) {
+        if self.healthy {
             return;
-        };
+        }
+        let Some(table) = cluster.tidb().table(&self.table) else { return };
         let mut advisor = Advisor::new(cluster, Scope::Table(table.id));
         while advisor.work(SLICE_ITEMS) {
-            goes_on();
+            on_progress();
         }
+
         let advice: Vec<AdviceText> = advisor.found().iter().map(AdviceText::of).collect();
-        let mend = advice::text(&advice, Lang::En);
-        self.findings.iter_mut().for_each(|finding| finding.mend.clone_from(&mend));
+        // The deprecated field `mend` repeats the advice in every finding.
+        let advice_text = advice::text(&advice, Lang::En);
+        for finding in &mut self.findings {
+            finding.mend.clone_from(&advice_text);
+        }
         self.advice = Some(advice);
     }
 
-    /// The answer in lines.
+    /// The verdict, followed by the issues, the advice, and the reasons against unsafe recovery.
     pub fn text(&self, lang: Lang) -> String {
-        let (table, count) = (&self.table, self.findings.len());
+        let table = &self.table;
+        let count = self.findings.len();
         let mut answer = match count {
             0 => text!(lang, "precheck-healthy", table),
             _ => text!(lang, "precheck-unhealthy", table, count),
@@ -113,6 +115,22 @@ impl Precheck {
     }
 }
 
+/// Describes the obstacles to unsafe recovery that waiting does not remove. Empty if no recovery is
+/// needed.
+fn lasting_recovery_obstacles(cluster: &Cluster, lang: Lang) -> Vec<String> {
+    let recovery = cluster.recovery_of_stopped();
+    if !recovery.is_needed() {
+        return Vec::new();
+    }
+    // PD notices within 20 s that a store has stopped, and the advice waits for that.
+    let is_lasting = |obstacle: &&Obstacle| {
+        !matches!(obstacle, Obstacle::StillUp(_) | Obstacle::OfflineNamed(_))
+    };
+    let obstacles = recovery.obstacles.iter().filter(is_lasting);
+    obstacles.map(|obstacle| words::obstacle(obstacle, lang)).collect()
+}
+
+/// The name of an issue's kind in the JSON output.
 fn kind(issue: &HealthIssue) -> &'static str {
     match issue {
         HealthIssue::PdSilent => "pd_silent",

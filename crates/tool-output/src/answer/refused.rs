@@ -1,5 +1,5 @@
-//! Refusals: in the words of the real tool where it has some, which are English everywhere, and in
-//! the reader's language where this program itself has to say something.
+//! Error messages for refused commands. Where a real tool has a message, it is used, always in
+//! English. Refusals that exist only in the simulation are translated into the reader's language.
 
 use commands::Problem;
 use sim::config_fault::{ConfigFault, Unsupported};
@@ -10,22 +10,23 @@ use sim::tiup::TiupFault;
 use sim::{Cluster, Refusal};
 use text::{Lang, text};
 
-/// A refusal as the real tool would word it.
+/// The error message for a refusal.
 pub fn refused(cluster: &Cluster, refusal: &Refusal, lang: Lang) -> String {
-    if let Refusal::Config(fault) = refusal
-        && fault.is_from_pd()
+    if let Refusal::Config(error) = refusal
+        && error.is_from_pd()
     {
-        return of_config(fault);
+        return of_config(error);
     }
     own_words(refusal, lang).unwrap_or_else(|| refusal.text(cluster.knobs().answer_words))
 }
 
-/// PD's error in the frame of the tool that has asked.
-fn of_config(fault: &ConfigFault) -> String {
+/// A configuration error of PD, with the prefix that pd-ctl adds for the command in question.
+fn of_config(error: &ConfigFault) -> String {
     use ConfigFault as F;
-    let (status, body) = (fault.status(), serde_json::Value::from(fault.to_string()));
-    match fault {
-        F::NoRoute => fault.to_string(),
+    let status = error.status();
+    let body = serde_json::Value::from(error.to_string());
+    match error {
+        F::NoRoute => error.to_string(),
         F::RatioOutOfRange(_) | F::RatioOrder | F::NoDefaultRule | F::DefaultRuleDiffers => {
             format!("Failed to set config: [{status}] {body}")
         }
@@ -41,11 +42,12 @@ fn of_config(fault: &ConfigFault) -> String {
         | F::ForeignLabel(_)
         | F::SchedulerNotFound
         | F::EvictBatch => format!("Failed! [{status}] {body}"),
-        F::NotInRelease { .. } | F::NotSimulated(_) | F::TooManyRules => fault.to_string(),
+        F::NotInRelease { .. } | F::NotSimulated(_) | F::TooManyRules => error.to_string(),
     }
 }
 
-/// What no tool says, since it is about this simulation. `None` for the words of a real tool.
+/// The translated message of a refusal that only the simulation makes. `None` if a real tool has a
+/// message for it.
 fn own_words(refusal: &Refusal, lang: Lang) -> Option<String> {
     use Refusal as R;
     Some(match refusal {
@@ -79,8 +81,8 @@ fn own_words(refusal: &Refusal, lang: Lang) -> Option<String> {
         R::Config(ConfigFault::TooManyRules) => {
             text!(lang, "refused-too-many-rules", most = sim::limits::MAX_CUSTOM_RULES)
         }
-        R::Fault(fault) => of_fault(fault, lang),
-        R::Start(fault) => return of_start(fault, lang),
+        R::Fault(error) => of_fault(error, lang),
+        R::Start(error) => return of_start(error, lang),
         R::Pd(PdFault::Running) => lang.text("refused-pd-running").to_owned(),
         R::Pd(PdFault::MemberRunning(member)) => text!(lang, "refused-member-running", member),
         R::Pd(PdFault::MemberStopped(member)) => text!(lang, "refused-member-stopped", member),
@@ -92,8 +94,9 @@ fn own_words(refusal: &Refusal, lang: Lang) -> Option<String> {
     })
 }
 
-fn of_fault(fault: &FaultRefusal, lang: Lang) -> String {
-    match fault {
+/// Explains why a fault cannot be injected or removed.
+fn of_fault(error: &FaultRefusal, lang: Lang) -> String {
+    match error {
         FaultRefusal::SameNodeOnBothSides(Node::Store(store)) => {
             text!(lang, "refused-both-sides", store)
         }
@@ -108,14 +111,14 @@ fn of_fault(fault: &FaultRefusal, lang: Lang) -> String {
     }
 }
 
-fn of_start(fault: &StartFault, lang: Lang) -> Option<String> {
-    Some(match fault {
+/// Explains why the simulation does not start a store. `None` for tikv-server's own errors.
+fn of_start(error: &StartFault, lang: Lang) -> Option<String> {
+    Some(match error {
         StartFault::NoVoter { store, region } => text!(lang, "refused-no-voter", store, region),
         StartFault::WouldBootstrap(store) => text!(lang, "refused-bootstrap", store),
         StartFault::AddressInUse { address, by } => text!(lang, "refused-address", address, by),
         StartFault::Exists(store) => text!(lang, "refused-exists", store),
         StartFault::Replaced { store, by } => text!(lang, "refused-replaced", store, by),
-        // tikv-server ends with these words.
         StartFault::DuplicatedAddress { .. }
         | StartFault::Labels(_)
         | StartFault::ClusterIdMismatch { .. } => return None,

@@ -1,6 +1,7 @@
-//! Regions, as `pd-ctl region` prints them. PD: `pkg/response/region.go`, as easyjson writes it
-//! since 7.4: a peer's own fields before those of kvproto. pd-ctl prints it as PD sends it, on one
-//! line.
+//! Regions, as `pd-ctl region` prints them: PD's JSON, unchanged and on one line.
+//!
+//! Fields are in the order that PD's serializer, easyjson, has used since 7.4: a peer's PD-specific
+//! fields come before those of kvproto. PD: `pkg/response/region.go`.
 
 use std::cmp::Reverse;
 
@@ -18,17 +19,18 @@ pub fn regions(cluster: &Cluster) -> String {
     list(cluster, cluster.pd().regions())
 }
 
-/// `pd-ctl region store 502`: the regions with a member on a store, whether PD knows it or not.
+/// `pd-ctl region store 502`: the Regions with a peer on a store, even if PD does not know the
+/// store.
 pub fn regions_on(cluster: &Cluster, store: StoreId) -> String {
     list(cluster, cluster.pd().regions().filter(|info| info.region.peer_on(store).is_some()))
 }
 
-/// `pd-ctl region check miss-peer`: the regions with which something is the matter.
+/// `pd-ctl region check miss-peer`: the Regions that have the given problem.
 pub fn regions_with(cluster: &Cluster, check: RegionCheck) -> String {
     list(cluster, cluster.pd().regions_with(check))
 }
 
-/// `pd-ctl region scan`: every region in PD's cache, by their keys.
+/// `pd-ctl region scan`: every Region in PD's cache, in key order.
 pub fn regions_by_key(cluster: &Cluster) -> String {
     list(cluster, in_order(cluster).into_iter())
 }
@@ -42,26 +44,26 @@ fn in_order(cluster: &Cluster) -> Vec<&RegionInfo> {
 /// `pd-ctl region sibling 52973`: the regions before and after it.
 ///
 /// # Errors
-/// pd-ctl's answer where PD's cache has no such region.
+/// PD's cache has no such Region.
 pub fn siblings(cluster: &Cluster, id: RegionId) -> Result<String, String> {
     let Some(info) = cluster.pd().region(id) else {
         let answer = Refusal::text_of_missing_region(id, AnswerWords::Full);
         return Err(format!("Failed to get region sibling: {answer}"));
     };
-    let is_next = |other: &&RegionInfo| other.region.is_next_to(&info.region);
-    Ok(list(cluster, in_order(cluster).into_iter().filter(is_next)))
+    let is_adjacent = |other: &&RegionInfo| other.region.is_next_to(&info.region);
+    Ok(list(cluster, in_order(cluster).into_iter().filter(is_adjacent)))
 }
 
-/// `pd-ctl region topsize 10`: so many regions, those with the most first.
+/// `pd-ctl region topsize 10` and the like: the `count` Regions with the largest value of `top`.
 pub fn top_regions(cluster: &Cluster, top: Top, count: u64) -> String {
-    let much = |info: &RegionInfo| match top {
+    let ranked_value = |info: &RegionInfo| match top {
         Top::Size => info.approximate_size_mib,
         Top::Keys => info.approximate_keys,
         Top::ConfVer => info.epoch().conf_ver,
         Top::Version => info.epoch().version,
     };
     let mut regions: Vec<&RegionInfo> = cluster.pd().regions().collect();
-    regions.order_by_key(|info| Reverse(much(info)));
+    regions.order_by_key(|info| Reverse(ranked_value(info)));
     list(cluster, regions.into_iter().take(usize::try_from(count).unwrap_or(usize::MAX)))
 }
 
@@ -81,11 +83,14 @@ pub fn region_of_key(cluster: &Cluster, key: &Key) -> String {
     region_or_none(cluster, cluster.pd().regions().find(|info| info.region.contains(key)))
 }
 
-/// Where its cache has no such region, PD sends one without anything.
+/// A Region as one line of JSON. For a Region that is not in its cache (`None`), PD sends an object
+/// with empty values.
 fn region_or_none(cluster: &Cluster, info: Option<&RegionInfo>) -> String {
-    let empty = || json!({"id": 0, "start_key": "", "end_key": "", "leader": {"role_name": ""}});
-    let shown = |info: &RegionInfo| identity(info, cluster.pd().shown_leader(info));
-    let mut fields = info.map_or_else(empty, shown);
+    let mut fields = match info {
+        Some(info) => identity(info, cluster.pd().shown_leader(info)),
+        None => json!({"id": 0, "start_key": "", "end_key": "", "leader": {"role_name": ""}}),
+    };
+    // Load is not simulated.
     for flow in ["cpu_usage", "written_bytes", "read_bytes", "written_keys", "read_keys"] {
         fields[flow] = json!(0);
     }
@@ -98,7 +103,8 @@ fn region_or_none(cluster: &Cluster, info: Option<&RegionInfo>) -> String {
     fields.to_string()
 }
 
-/// Its range, its members, and what its leader says of them.
+/// A Region's fields other than statistics: its range, epoch and peers, and which peers its leader
+/// reports as down or pending. Like PD, this omits zeros in the epoch, and empty lists of peers.
 fn identity(info: &RegionInfo, leader: Option<Peer>) -> Value {
     let region = &info.region;
     let mut fields = json!({
@@ -120,7 +126,8 @@ fn identity(info: &RegionInfo, leader: Option<Peer>) -> Value {
     fields
 }
 
-/// PD adds the name of the role; kvproto leaves a role of 0 out.
+/// A peer, with its role both as the name that PD adds and as kvproto's number, which is omitted
+/// if it is 0.
 fn peer_json(peer: Peer) -> Value {
     let role = match peer.role {
         PeerRole::Voter => 0,

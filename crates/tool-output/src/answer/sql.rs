@@ -1,4 +1,6 @@
-//! TiDB's tables on stores, regions and replicas, as the mysql client draws them.
+//! The output of SQL statements, as the mysql client prints it: mainly TiDB's `information_schema`
+//! tables on stores, Regions and TiFlash replicas. A `Column` is a name, and whether the column is
+//! numeric. Every cell is a string.
 //! TiDB: `pkg/executor/infoschema_reader.go`, `pkg/executor/show.go`.
 
 use serde_json::json;
@@ -40,61 +42,68 @@ const TABLE_REGIONS: [Column; 13] = [
     ("SCHEDULING_STATE", false),
 ];
 
-/// `SELECT … FROM information_schema.…`. Texts compare without case.
+/// Runs a `SELECT … FROM information_schema.…`. Strings are compared without regard to case.
 ///
 /// # Errors
-/// TiDB's answer where it has to ask PD, and PD does not answer.
+/// The table's data comes from PD, and PD is unavailable.
 pub fn select(cluster: &Cluster, select: &Select) -> Result<String, String> {
-    match select.table {
-        InfoTable::TiflashReplica => {}
-        InfoTable::TikvRegionPeers | InfoTable::TikvRegionStatus | InfoTable::TikvStoreStatus => {
-            pd_answers(cluster)?;
-        }
-    }
-    let mut rows = match select.table {
-        InfoTable::TiflashReplica => tiflash_replicas(cluster),
-        InfoTable::TikvRegionPeers => region_peers(cluster),
-        InfoTable::TikvRegionStatus => region_status(cluster),
-        InfoTable::TikvStoreStatus => store_status(cluster),
-    };
-    let columns = select.table.columns();
+    let table_columns = select.table.columns();
+    let mut rows = all_rows(cluster, select.table)?;
+
+    // WHERE and ORDER BY may use any column of the table.
     for (column, comparison, value) in &select.conditions {
         rows.retain(|row| holds(&row[*column], *comparison, value));
     }
     if let Some((column, is_descending)) = select.order {
-        let is_number = columns[column].1;
+        let (_, is_numeric) = table_columns[column];
         rows.order_by(|a, b| {
-            let found = compare(&a[column], &b[column], is_number);
-            if is_descending { found.reverse() } else { found }
+            let ordering = compare(&a[column], &b[column], is_numeric);
+            if is_descending { ordering.reverse() } else { ordering }
         });
     }
-    let shown: Vec<usize> = match select.columns.is_empty() && !select.count {
-        true => (0..columns.len()).collect(),
-        false => select.columns.clone(),
-    };
-    let mut columns: Vec<Column> = shown.iter().map(|column| columns[*column]).collect();
-    let of_shown = |row: &SqlRow| shown.iter().map(|column| row[*column].clone()).collect();
-    let mut rows: Vec<SqlRow> = rows.iter().map(of_shown).collect();
+
+    // Keep only the selected columns.
+    let is_select_star = select.columns.is_empty() && !select.count;
+    let selected: Vec<usize> =
+        if is_select_star { (0..table_columns.len()).collect() } else { select.columns.clone() };
+    let mut columns: Vec<Column> = selected.iter().map(|column| table_columns[*column]).collect();
+    let project = |row: &SqlRow| selected.iter().map(|column| row[*column].clone()).collect();
+    let mut rows: Vec<SqlRow> = rows.iter().map(project).collect();
+
+    // COUNT(*) groups by the other selected columns, if there are any.
     if select.count {
         columns.push(("COUNT(*)", true));
-        rows = counted(rows, shown.is_empty());
+        rows = if selected.is_empty() { vec![vec![rows.len().to_string()]] } else { counted(rows) };
     }
     if select.distinct {
         let mut seen = SortedSet::new();
         rows.retain(|row| seen.insert(row.clone()));
     }
-    rows.truncate(select.limit.and_then(|most| most.try_into().ok()).unwrap_or(usize::MAX));
+    rows.truncate(select.limit.and_then(|limit| limit.try_into().ok()).unwrap_or(usize::MAX));
     Ok(draw(&columns, &rows, select.vertical))
 }
 
-/// Each different row once, with how often it came; the number alone where `all` are one group.
-fn counted(rows: Vec<SqlRow>, all: bool) -> Vec<SqlRow> {
-    if all {
-        return vec![vec![rows.len().to_string()]];
+/// All rows of a table, or TiDB's error if they come from PD and PD is unavailable.
+fn all_rows(cluster: &Cluster, table: InfoTable) -> Result<Vec<SqlRow>, String> {
+    match table {
+        InfoTable::TiflashReplica => {}
+        InfoTable::TikvRegionPeers | InfoTable::TikvRegionStatus | InfoTable::TikvStoreStatus => {
+            pd_answers(cluster)?;
+        }
     }
+    Ok(match table {
+        InfoTable::TiflashReplica => tiflash_replicas(cluster),
+        InfoTable::TikvRegionPeers => region_peers(cluster),
+        InfoTable::TikvRegionStatus => region_status(cluster),
+        InfoTable::TikvStoreStatus => store_status(cluster),
+    })
+}
+
+/// Merges equal rows into one, and appends their count as a last cell.
+fn counted(rows: Vec<SqlRow>) -> Vec<SqlRow> {
     let mut groups: Vec<(SqlRow, u64)> = Vec::new();
     for row in rows {
-        match groups.iter_mut().find(|(known, _)| *known == row) {
+        match groups.iter_mut().find(|(group, _)| *group == row) {
             Some((_, count)) => *count += 1,
             None => groups.push((row, 1)),
         }
@@ -106,46 +115,52 @@ fn counted(rows: Vec<SqlRow>, all: bool) -> Vec<SqlRow> {
     groups.into_iter().map(with_count).collect()
 }
 
-/// Whether a cell is as a condition asks. Nothing holds for NULL.
+/// Whether a cell satisfies a `WHERE` condition. As in SQL, NULL satisfies none.
 fn holds(cell: &str, comparison: Comparison, value: &str) -> bool {
+    if cell == NULL {
+        return false;
+    }
     let order = || compare(cell, value, number(cell).is_some());
-    cell != NULL
-        && match comparison {
-            Comparison::Equal => order().is_eq(),
-            Comparison::NotEqual => order().is_ne(),
-            Comparison::Less => order().is_lt(),
-            Comparison::AtMost => order().is_le(),
-            Comparison::Greater => order().is_gt(),
-            Comparison::AtLeast => order().is_ge(),
-            Comparison::In => value.split(',').any(|value| holds(cell, Comparison::Equal, value)),
-            Comparison::Like => is_like(&cell.to_ascii_lowercase(), &value.to_ascii_lowercase()),
-        }
-}
-
-fn compare(a: &str, b: &str, are_numbers: bool) -> Ordering {
-    match number(a).zip(number(b)).filter(|_| are_numbers) {
-        Some((a, b)) => a.cmp(&b),
-        None => a.to_ascii_lowercase().cmp(&b.to_ascii_lowercase()),
+    match comparison {
+        Comparison::Equal => order().is_eq(),
+        Comparison::NotEqual => order().is_ne(),
+        Comparison::Less => order().is_lt(),
+        Comparison::AtMost => order().is_le(),
+        Comparison::Greater => order().is_gt(),
+        Comparison::AtLeast => order().is_ge(),
+        Comparison::In => value.split(',').any(|value| holds(cell, Comparison::Equal, value)),
+        Comparison::Like => is_like(&cell.to_ascii_lowercase(), &value.to_ascii_lowercase()),
     }
 }
 
-/// The whole part of a number without a sign, and its decimals. They sort as the number does, and
-/// the page needs no code that reads floats.
+/// Compares as numbers if `is_numeric` and both cells are numbers, or else as caseless strings.
+fn compare(a: &str, b: &str, is_numeric: bool) -> Ordering {
+    if is_numeric
+        && let Some(a) = number(a)
+        && let Some(b) = number(b)
+    {
+        return a.cmp(&b);
+    }
+    a.to_ascii_lowercase().cmp(&b.to_ascii_lowercase())
+}
+
+/// Splits an unsigned decimal number into its whole part and its decimals. The pair sorts like the
+/// number, which keeps a float parser out of the wasm download.
 fn number(text: &str) -> Option<(u64, &str)> {
     let (whole, decimals) = text.split_once('.').unwrap_or((text, ""));
-    let are_digits = decimals.bytes().all(|digit| digit.is_ascii_digit());
-    Some((whole.parse().ok().filter(|_| are_digits)?, decimals.trim_end_matches('0')))
+    if !decimals.bytes().all(|digit| digit.is_ascii_digit()) {
+        return None;
+    }
+    Some((whole.parse().ok()?, decimals.trim_end_matches('0')))
 }
 
-/// Whether a text fits a pattern in which `%` is any text.
+/// SQL's `LIKE`: whether `text` matches a pattern in which `%` stands for any string.
 fn is_like(text: &str, pattern: &str) -> bool {
-    match pattern.split_once('%') {
-        None => text == pattern,
-        Some((before, rest)) => text.strip_prefix(before).is_some_and(|text| {
-            let ends = text.char_indices().map(|(at, _)| at).chain([text.len()]);
-            ends.into_iter().any(|at| is_like(&text[at..], rest))
-        }),
-    }
+    let Some((prefix, rest_of_pattern)) = pattern.split_once('%') else { return text == pattern };
+    let Some(rest) = text.strip_prefix(prefix) else { return false };
+    // Try every position at which the `%` could end.
+    let mut positions = rest.char_indices().map(|(position, _)| position).chain([rest.len()]);
+    positions.any(|position| is_like(&rest[position..], rest_of_pattern))
 }
 
 fn pd_answers(cluster: &Cluster) -> Result<(), String> {
@@ -155,40 +170,43 @@ fn pd_answers(cluster: &Cluster) -> Result<(), String> {
     }
 }
 
-/// What TiDB answers to `ALTER TABLE … SET TIFLASH REPLICA` that it has just accepted.
+/// TiDB's reply to an `ALTER TABLE … SET TIFLASH REPLICA` that it has just accepted. If the change
+/// is held back until the table is healthy, the reply includes the table's health check.
 pub(super) fn replicas_altered(cluster: &Cluster, name: &str, lang: Lang) -> String {
     match cluster.tidb().table(name).and_then(|table| table.held) {
         None => DONE.to_owned(),
         Some(_) => {
-            let why = "Note 1105: the change is deferred until the table is healthy";
-            let found = precheck(cluster, name, lang).unwrap_or_else(|refused| refused);
-            format!("Query OK, 0 rows affected, 1 warning\n{why}\n{found}")
+            let note = "Note 1105: the change is deferred until the table is healthy";
+            let health = precheck(cluster, name, lang).unwrap_or_else(|error| error);
+            format!("Query OK, 0 rows affected, 1 warning\n{note}\n{health}")
         }
     }
 }
 
-/// The columns of what `SPLIT TABLE` answers.
+/// The columns in the result of `SPLIT TABLE`.
 const SPLIT: [Column; 2] = [("TOTAL_SPLIT_REGION", true), ("SCATTER_FINISH_RATIO", true)];
 
-/// What TiDB answers to a statement about a table that has just been carried out.
+/// TiDB's reply to a statement about a table that has just been carried out. The reply depends on
+/// the statement's effect, which the newest events show.
 pub(super) fn table_command(cluster: &Cluster, command: &TableCommand) -> String {
-    let of_it = |event: &Event| {
-        if let EventKind::TableSplit { regions, .. } = &event.kind {
-            let ratio = u64::from(0 < *regions);
-            return Some(draw(&SPLIT, &[vec![regions.to_string(), ratio.to_string()]], false));
+    let reply_for = |event: &Event| match &event.kind {
+        EventKind::TableSplit { regions, .. } => {
+            let scatter_ratio = u64::from(*regions > 0);
+            Some(draw(&SPLIT, &[vec![regions.to_string(), scatter_ratio.to_string()]], false))
         }
-        if matches!(event.kind, EventKind::TableCreated { .. } | EventKind::TableDropped { .. }) {
-            return Some(DONE.to_owned());
-        }
-        // What the statement was to bring about is so already.
-        matches!(event.kind, EventKind::Commanded(_)).then(|| note(command))
+        EventKind::TableCreated { .. } | EventKind::TableDropped { .. } => Some(DONE.to_owned()),
+        // Back at the statement itself: it has not created, dropped or split a table.
+        EventKind::Commanded(_) => Some(note(command)),
+        _ => None,
     };
-    let printed = cluster.events().iter().rev().find_map(of_it);
-    printed.expect("that it was asked is an event")
+    let reply = cluster.events().iter().rev().find_map(reply_for);
+    reply.expect("every command leaves an event")
 }
 
 const DONE: &str = "Query OK, 0 rows affected";
 
+/// The reply to a statement that has not created, dropped or split a table. For `CREATE TABLE` and
+/// `DROP TABLE` this means that `IF [NOT] EXISTS` applied, which TiDB notes in a warning.
 fn note(command: &TableCommand) -> String {
     let note = match command {
         TableCommand::Use(_) => return "Database changed".to_owned(),
@@ -204,15 +222,16 @@ fn note(command: &TableCommand) -> String {
     format!("{DONE}, 1 warning\nNote {note}")
 }
 
-/// `SHOW TABLE tpcc.stock REGIONS`: the regions that share a key with the table, by range.
+/// `SHOW TABLE tpcc.stock REGIONS`: the Regions that overlap the table, in key order.
 ///
 /// # Errors
-/// TiDB's answer where there is no such table, or PD does not answer.
+/// There is no such table, or PD is unavailable.
 pub fn table_regions(cluster: &Cluster, name: &str, vertical: bool) -> Result<String, String> {
     let table = cluster.tidb().table(name);
     let table = table.ok_or_else(|| Refusal::UnknownTable(name.to_owned()).to_string())?;
     pd_answers(cluster)?;
-    let (start, end) = (Key::table_prefix(table.id), Key::table_prefix(TableId(table.id.0 + 1)));
+    let start = Key::table_prefix(table.id);
+    let end = Key::table_prefix(TableId(table.id.0 + 1));
     let rows: Vec<SqlRow> = cluster.pd().regions_in(&start, &end).map(table_region).collect();
     Ok(draw(&TABLE_REGIONS, &rows, vertical))
 }
@@ -220,18 +239,18 @@ pub fn table_regions(cluster: &Cluster, name: &str, vertical: bool) -> Result<St
 /// `SELECT COUNT(*) FROM tpcc.stock`: the rows that clients have inserted since the run began.
 ///
 /// # Errors
-/// TiDB's answer where there is no such table, or it cannot be read.
+/// There is no such table, or it cannot be read.
 pub fn count_rows(cluster: &Cluster, name: &str, from: ReadFrom) -> Result<String, String> {
-    let counted = |from| match cluster.count_rows(name, from) {
+    let count_from = |from| match cluster.count_rows(name, from) {
         None => Err(Refusal::UnknownTable(name.to_owned()).to_string()),
         Some(Ok(rows)) => Ok(draw(&[("COUNT(*)", true)], &[vec![rows.to_string()]], false)),
         Some(Err(error)) => Err(error.to_string()),
     };
     let is_available = cluster.tidb().table(name).is_none_or(|table| table.available);
     match from {
-        // TiDB reads from TiKV where the hint cannot be followed.
+        // If the table has no available TiFlash replica, TiDB ignores the hint and reads from TiKV.
         ReadFrom::TiFlash if !is_available => {
-            let printed = counted(ReadFrom::TiKv)?;
+            let printed = count_from(ReadFrom::TiKv)?;
             Ok(format!(
                 "{printed}, 1 warning\nWarning 1815: Internal : No available path for table {name} \
                  with the store type tiflash of the hint /*+ read_from_storage */, please check \
@@ -239,15 +258,16 @@ pub fn count_rows(cluster: &Cluster, name: &str, from: ReadFrom) -> Result<Strin
                  tidb_isolation_read_engines(map[0:{{}} 1:{{}} 2:{{}}])"
             ))
         }
-        ReadFrom::TiFlash | ReadFrom::TiKv => counted(from),
+        ReadFrom::TiFlash | ReadFrom::TiKv => count_from(from),
     }
 }
 
+/// One row of `SHOW TABLE … REGIONS`, with the columns of [`TABLE_REGIONS`].
 fn table_region(info: &RegionInfo) -> SqlRow {
     let region = &info.region;
     let peers: Vec<String> = region.peers.iter().map(|peer| peer.id.to_string()).collect();
     let leader = info.leader.map(|leader| (leader.id.to_string(), leader.store.to_string()));
-    // TiDB takes the members without a leader as PD's client gives them: all zeros.
+    // For a Region without a leader, TiDB prints the zeros that it gets from PD's client.
     let (leader, leader_store) = leader.unwrap_or_else(|| ("0".into(), "0".into()));
     vec![
         region.id.to_string(),
@@ -256,47 +276,51 @@ fn table_region(info: &RegionInfo) -> SqlRow {
         leader,
         leader_store,
         peers.join(", "),
-        "0".into(),
-        "0".into(),
-        "0".into(),
+        "0".into(), // SCATTERING
+        "0".into(), // WRITTEN_BYTES
+        "0".into(), // READ_BYTES
         info.approximate_size_mib.to_string(),
         info.approximate_keys.to_string(),
-        String::new(),
-        String::new(),
+        String::new(), // SCHEDULING_CONSTRAINTS
+        String::new(), // SCHEDULING_STATE
     ]
 }
 
-/// `t_45_r_7` of a row's key, `t_45_r` and `t_45_` of what a table's keys begin with; in
-/// hexadecimal what is no table's.
+/// A key as TiDB shows it: `t_45_r_7` for a row, `t_45_r` and `t_45_` for the prefixes of a table's
+/// keys, and hexadecimal for a key outside any table.
 fn readable(key: &Key) -> String {
+    // The encoding follows each group of 8 bytes with a marker byte.
+    const GROUP_LEN: usize = 9;
+    const SIGN_BIT: u64 = 1 << 63;
+
     let Some(table) = key.table() else { return key.to_string() };
-    let raw: Vec<u8> =
-        key.bytes().chunks(9).flat_map(|group| &group[..group.len() - 1]).copied().collect();
-    let row = raw.get(11..19).and_then(|bytes| <[u8; 8]>::try_from(bytes).ok());
-    let has_row = 18 < key.bytes().len();
-    match raw.get(9..11) {
-        Some(b"_r") => match row.filter(|_| has_row) {
-            Some(row) => {
-                format!("t_{table}_r_{}", (u64::from_be_bytes(row) ^ (1 << 63)).cast_signed())
-            }
-            None => format!("t_{table}_r"),
-        },
-        Some(_) | None => format!("t_{table}_"),
+    let groups = key.bytes().chunks(GROUP_LEN);
+    let raw: Vec<u8> = groups.flat_map(|group| &group[..group.len() - 1]).copied().collect();
+
+    // A row's raw key is `t`, 8 bytes of table ID, `_r`, and 8 bytes of row ID.
+    if !matches!(raw.get(9..11), Some(b"_r")) {
+        return format!("t_{table}_");
+    }
+    match raw.get(11..19).and_then(|bytes| <[u8; 8]>::try_from(bytes).ok()) {
+        // The sign bit is stored flipped, so that the bytes sort like the numbers.
+        Some(row) => format!("t_{table}_r_{}", (u64::from_be_bytes(row) ^ SIGN_BIT).cast_signed()),
+        None => format!("t_{table}_r"),
     }
 }
 
+/// The rows of `TIFLASH_REPLICA`: one per table that has TiFlash replicas.
 fn tiflash_replicas(cluster: &Cluster) -> Vec<SqlRow> {
     let tables = cluster.tidb().tables().filter(|table| 0 < table.replica_count);
     let row = |table: &Table| {
         let (schema, name) = split(&table.name);
-        // TiDB shows two decimals, cut off.
+        // From basis points to a fraction, which TiDB truncates to two decimals.
         let progress = (table.progress_bp / 100) as f64 / 100.0;
         vec![
             schema.to_owned(),
             name.to_owned(),
             table.id.to_string(),
             table.replica_count.to_string(),
-            String::new(),
+            String::new(), // LOCATION_LABELS
             u64::from(table.available).to_string(),
             progress.to_string(),
         ]
@@ -308,6 +332,7 @@ fn split(name: &str) -> (&str, &str) {
     name.split_once('.').unwrap_or(("", name))
 }
 
+/// The rows of `TIKV_REGION_PEERS`: one per peer in PD's Region cache.
 fn region_peers(cluster: &Cluster) -> Vec<SqlRow> {
     let mut rows = Vec::new();
     for info in cluster.pd().regions() {
@@ -332,17 +357,19 @@ fn region_peers(cluster: &Cluster) -> Vec<SqlRow> {
     rows
 }
 
-/// A region has a row for each table it holds keys of, or one without a table.
+/// The rows of `TIKV_REGION_STATUS`: one for each table that a Region overlaps, or a single row if
+/// it overlaps none.
 fn region_status(cluster: &Cluster) -> Vec<SqlRow> {
     let mut rows = Vec::new();
     for info in cluster.pd().regions() {
-        let holds = |table: &&Table| {
-            let end = Key::table_prefix(TableId(table.id.0 + 1));
-            let region = &info.region;
-            let begins = region.end.is_empty() || Key::table_prefix(table.id) < region.end;
-            region.start < end && begins
+        let region = &info.region;
+        let overlaps = |table: &&Table| {
+            let table_start = Key::table_prefix(table.id);
+            let table_end = Key::table_prefix(TableId(table.id.0 + 1));
+            // An empty end key means that the Region has no upper bound.
+            region.start < table_end && (region.end.is_empty() || region.end > table_start)
         };
-        let tables: Vec<&Table> = cluster.tidb().tables().filter(holds).collect();
+        let tables: Vec<&Table> = cluster.tidb().tables().filter(overlaps).collect();
         match tables.as_slice() {
             [] => rows.push(region_row(info, None)),
             tables => rows.extend(tables.iter().map(|table| region_row(info, Some(table)))),
@@ -351,6 +378,7 @@ fn region_status(cluster: &Cluster) -> Vec<SqlRow> {
     rows
 }
 
+/// One row of `TIKV_REGION_STATUS`. Indexes, partitions and flows are not simulated.
 fn region_row(info: &RegionInfo, table: Option<&Table>) -> SqlRow {
     let region = &info.region;
     let null = || NULL.to_owned();
@@ -363,26 +391,26 @@ fn region_row(info: &RegionInfo, table: Option<&Table>) -> SqlRow {
         table.map_or_else(null, |table| table.id.to_string()),
         names.map_or_else(null, |(schema, _)| schema.to_owned()),
         names.map_or_else(null, |(_, name)| name.to_owned()),
-        "0".into(),
-        null(),
-        null(),
-        "0".into(),
-        null(),
-        null(),
+        "0".into(), // IS_INDEX
+        null(),     // INDEX_ID
+        null(),     // INDEX_NAME
+        "0".into(), // IS_PARTITION
+        null(),     // PARTITION_ID
+        null(),     // PARTITION_NAME
         region.epoch.conf_ver.to_string(),
         region.epoch.version.to_string(),
-        "0".into(),
-        "0".into(),
+        "0".into(), // WRITTEN_BYTES
+        "0".into(), // READ_BYTES
         info.approximate_size_mib.to_string(),
         info.approximate_keys.to_string(),
-        replication.map_or_else(null, |of| of.state.name().to_owned()),
-        replication.map_or_else(null, |of| of.state_id.to_string()),
+        replication.map_or_else(null, |status| status.state.name().to_owned()),
+        replication.map_or_else(null, |status| status.state_id.to_string()),
     ]
 }
 
-/// The stores that PD lists unasked: not the Tombstones.
+/// The rows of `TIKV_STORE_STATUS`. Like PD's default list of stores, it omits Tombstone stores.
 fn store_status(cluster: &Cluster) -> Vec<SqlRow> {
-    let figures = Figures::of(cluster);
+    let all_stores = Figures::of(cluster);
     let records = cluster.pd().stores().values();
     let listed = records.filter(|record| record.state != StoreState::Tombstone);
     let date = |at: Millis| WallClock::at(at).in_sql();
@@ -392,18 +420,18 @@ fn store_status(cluster: &Cluster) -> Vec<SqlRow> {
             let mut row = vec![
                 id.to_string(),
                 record.meta.address.clone(),
-                u64::from(record.state == StoreState::Offline).to_string(),
-                record.status(figures.now).name().to_owned(),
+                u64::from(record.state == StoreState::Offline).to_string(), // STORE_STATE
+                record.status(all_stores.now).name().to_owned(),
                 label_column(labels(record)),
-                String::new(),
-                bytes(figures.space(record).capacity_mib),
-                bytes(figures.space(record).available_mib),
+                String::new(), // VERSION
+                bytes(all_stores.space(record).capacity_mib),
+                bytes(all_stores.space(record).available_mib),
             ];
-            row.extend(scores(record, figures.load(id)).map(|(_, value)| value.to_string()));
+            row.extend(scores(record, all_stores.load(id)).map(|(_, value)| value.to_string()));
             row.extend([
-                date(figures.started(id)),
+                date(all_stores.started(id)),
                 record.last_heartbeat.map_or(NULL.to_owned(), date),
-                figures.uptime(record).unwrap_or_default(),
+                all_stores.uptime(record).unwrap_or_default(),
             ]);
             row
         })
@@ -421,47 +449,56 @@ fn label_column<'a>(labels: impl Iterator<Item = (&'a str, &'a str)>) -> String 
     if labels.is_empty() { "null".to_owned() } else { format!("[{}]", labels.join(", ")) }
 }
 
+/// A result set as the mysql client prints it: as a table, or with `vertical` as for `\G`.
 fn draw(columns: &[Column], rows: &[SqlRow], vertical: bool) -> String {
     if rows.is_empty() {
         return "Empty set".to_owned();
     }
     let plural = if rows.len() == 1 { "row" } else { "rows" };
-    let count = format!("{} {plural} in set", rows.len());
-    if vertical {
-        let width = columns.iter().map(|(name, _)| name.len()).max().unwrap_or_default();
-        let mut out = Vec::new();
-        for (index, row) in rows.iter().enumerate() {
-            let stars = "*".repeat(27);
-            out.push(format!("{stars} {}. row {stars}", index + 1));
-            let cells = columns.iter().zip(row);
-            out.extend(cells.map(|((name, _), cell)| format!("{name:>width$}: {cell}")));
-        }
-        out.push(count);
-        return out.join("\n");
+    let body = if vertical { vertical_lines(columns, rows) } else { table_lines(columns, rows) };
+    format!("{}\n{} {plural} in set", body.join("\n"), rows.len())
+}
+
+/// The `\G` format: a numbered heading for each row, then one line per column.
+fn vertical_lines(columns: &[Column], rows: &[SqlRow]) -> Vec<String> {
+    let width = columns.iter().map(|(name, _)| name.len()).max().unwrap_or_default();
+    let stars = "*".repeat(27);
+    let mut lines = Vec::new();
+    for (index, row) in rows.iter().enumerate() {
+        lines.push(format!("{stars} {}. row {stars}", index + 1));
+        let cells = columns.iter().zip(row);
+        lines.extend(cells.map(|((name, _), cell)| format!("{name:>width$}: {cell}")));
     }
+    lines
+}
+
+/// The default format: a table with ASCII borders, in which numeric columns are aligned right.
+fn table_lines(columns: &[Column], rows: &[SqlRow]) -> Vec<String> {
     let width = |column: usize| {
+        let (name, _) = columns[column];
         let cells = rows.iter().map(|row| row[column].chars().count());
-        cells.max().unwrap_or_default().max(columns[column].0.len())
+        cells.max().unwrap_or_default().max(name.len())
     };
     let widths: Vec<usize> = (0..columns.len()).map(width).collect();
     let dashes: Vec<String> = widths.iter().map(|width| "-".repeat(width + 2)).collect();
-    let rule = format!("+{}+", dashes.join("+"));
-    let line = |cells: &mut dyn Iterator<Item = String>| {
-        format!("| {} |", cells.collect::<Vec<_>>().join(" | "))
-    };
-    let mut out = vec![rule.clone()];
-    let head = columns.iter().zip(&widths);
-    out.push(line(&mut head.map(|((name, _), width)| format!("{name:<width$}"))));
-    out.push(rule.clone());
+    let border = format!("+{}+", dashes.join("+"));
+    let line = |cells: Vec<String>| format!("| {} |", cells.join(" | "));
+
+    let headings = columns.iter().zip(&widths).map(|((name, _), width)| format!("{name:<width$}"));
+    let mut lines = vec![border.clone(), line(headings.collect()), border.clone()];
     for row in rows {
-        let cells = row.iter().zip(columns).zip(&widths);
-        out.push(line(&mut cells.map(|((cell, (_, is_right)), width)| match is_right {
-            true => format!("{cell:>width$}"),
-            false => format!("{cell:<width$}"),
-        })));
+        let mut cells = Vec::new();
+        for ((cell, (_, is_numeric)), width) in row.iter().zip(columns).zip(&widths) {
+            cells.push(if *is_numeric {
+                format!("{cell:>width$}")
+            } else {
+                format!("{cell:<width$}")
+            });
+        }
+        lines.push(line(cells));
     }
-    out.push(format!("{rule}\n{count}"));
-    out.join("\n")
+    lines.push(border);
+    lines
 }
 
 #[cfg(test)]

@@ -5,7 +5,7 @@ use sim::sorted::SortedMap;
 use serde_json::{Value, json};
 use sim::command;
 use sim::disk::DiskSpace;
-use sim::ids::WALL_CLOCK_START_MS;
+use sim::ids::{HOUR, MINUTE, SECOND, WALL_CLOCK_START_MS};
 use sim::pd::store_load::StoreCounts;
 use sim::pd::stores::StoreRecord;
 use sim::refusal::StoreFault;
@@ -21,60 +21,61 @@ use crate::WallClock;
 
 /// `pd-ctl store [--state=…]`: the stores in these states; Up and Offline if none is given.
 pub fn stores(cluster: &Cluster, states: &[StoreState]) -> String {
-    let asked = match states {
+    let states = match states {
         [] => &[StoreState::Up, StoreState::Offline],
         states => states,
     };
-    list(cluster, States::Name, |record| asked.contains(&record.state))
+    list(cluster, States::Name, |record| states.contains(&record.state))
 }
 
-/// `pd-ctl store check disconnected`: the stores that PD shows by this name.
+/// `pd-ctl store check disconnected`: the stores whose status has this name, ignoring case.
 ///
 /// # Errors
-/// pd-ctl's answer to another word.
+/// The release's pd-ctl knows no such status.
 pub fn stores_shown(cluster: &Cluster, name: &str) -> Result<String, String> {
-    let known =
-        StoreStatus::ALL.into_iter().find(|status| status.name().eq_ignore_ascii_case(name));
-    // The pd-ctl of these releases knows only the states that PD records.
-    let is_old = cluster.knobs().answer_words == AnswerWords::Bare;
-    let is_new =
-        |status: &StoreStatus| [StoreStatus::Disconnected, StoreStatus::Down].contains(status);
-    let Some(status) = known.filter(|status| !(is_old && is_new(status))) else {
-        let (first, rest) = name.split_at(name.chars().next().map_or(0, char::len_utf8));
-        let state = first.to_ascii_uppercase() + rest;
-        return Err(match cluster.knobs().answer_words {
-            AnswerWords::Bare => format!("Unknown state: {state}"),
-            AnswerWords::StrayQuote | AnswerWords::Full => {
-                format!("Failed to get store: [400] \"unknown StoreState: {state}\"")
-            }
-        });
+    // The pd-ctl of older releases knows only the states that PD records, not the derived ones.
+    let is_old_pd_ctl = cluster.knobs().answer_words == AnswerWords::Bare;
+    let is_supported = |status: &StoreStatus| {
+        !is_old_pd_ctl || !matches!(status, StoreStatus::Disconnected | StoreStatus::Down)
     };
-    Ok(list(cluster, States::All, |record| record.status(cluster.now()) == status))
+    let status =
+        StoreStatus::ALL.into_iter().find(|status| status.name().eq_ignore_ascii_case(name));
+    if let Some(status) = status.filter(is_supported) {
+        return Ok(list(cluster, States::All, |record| record.status(cluster.now()) == status));
+    }
+
+    let (first_letter, rest) = name.split_at(name.chars().next().map_or(0, char::len_utf8));
+    let capitalized = first_letter.to_ascii_uppercase() + rest;
+    Err(if is_old_pd_ctl {
+        format!("Unknown state: {capitalized}")
+    } else {
+        format!("Failed to get store: [400] \"unknown StoreState: {capitalized}\"")
+    })
 }
 
-/// Which of the fields `state`, `node_state` and `state_name` pd-ctl leaves.
+/// Which of the fields `state`, `node_state` and `state_name` pd-ctl prints.
 /// pd-ctl: `store_command.go:showStoresCommandFunc`.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum States {
-    /// Only the name: in a list.
+    /// Only `state_name`, as in a list of stores.
     Name,
-    /// All but `state`: of one store.
+    /// `node_state` and `state_name`, as for a single store.
     Node,
-    /// All: `store check` prints PD's answer as it is.
+    /// All three: `store check` prints PD's answer unchanged.
     All,
 }
 
 fn list(cluster: &Cluster, states: States, is_shown: impl Fn(&StoreRecord) -> bool) -> String {
-    let figures = Figures::of(cluster);
+    let all_stores = Figures::of(cluster);
     let records = cluster.pd().stores().values().filter(|record| is_shown(record));
-    let shown: Vec<Value> = records.map(|record| store_json(record, &figures, states)).collect();
+    let shown: Vec<Value> = records.map(|record| store_json(record, &all_stores, states)).collect();
     pretty(&json!({"count": shown.len(), "stores": shown}))
 }
 
 /// `pd-ctl store 502`.
 ///
 /// # Errors
-/// pd-ctl's answer where PD has no such store.
+/// PD has no such store.
 pub fn store(cluster: &Cluster, id: StoreId) -> Result<String, String> {
     match cluster.pd().stores().get(&id) {
         Some(record) => Ok(pretty(&store_json(record, &Figures::of(cluster), States::Node))),
@@ -96,7 +97,7 @@ pub fn store_limits(cluster: &Cluster) -> String {
     pretty(&serving.map(|record| (record.meta.id.to_string(), limits(record))).collect())
 }
 
-/// What PD's cache of regions says of a store.
+/// PD's statistics of one store, mostly counted from its Region cache.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Load {
     pub(super) counts: StoreCounts,
@@ -106,46 +107,55 @@ pub(super) struct Load {
     slow_score: u64,
 }
 
-/// What is counted over the whole cluster once for all stores.
+/// The statistics and other facts needed to print stores, collected once for all stores.
 pub(super) struct Figures {
     pub(super) now: Millis,
     /// The release that the stores run.
     version: &'static str,
     fields: StoreFields,
     loads: SortedMap<StoreId, Load>,
+    /// When each store last started, if it did so during the run.
     started: SortedMap<StoreId, Millis>,
-    /// The stores that have not reported to PD's present leader.
+    /// The stores that have not sent a heartbeat to the current PD leader.
     unheard: Vec<StoreId>,
 }
 
 impl Figures {
+    /// Collects the statistics of every store, from PD and from the run's events.
     pub(super) fn of(cluster: &Cluster) -> Figures {
-        let mut loads: SortedMap<StoreId, Load> = SortedMap::new();
+        let mut by_store: SortedMap<StoreId, Load> = SortedMap::new();
         for info in cluster.pd().regions() {
             for peer in &info.region.peers {
-                let load = loads.entry(peer.store).or_default();
-                load.learners += u64::from(peer.role == PeerRole::Learner);
-                load.pending += u64::from(info.is_pending(peer.id));
+                let statistics = by_store.entry(peer.store).or_default();
+                statistics.learners += u64::from(peer.role == PeerRole::Learner);
+                statistics.pending += u64::from(info.is_pending(peer.id));
             }
         }
         for id in cluster.pd().stores().keys() {
-            let load = loads.entry(*id).or_default();
-            load.counts = cluster.pd().store_counts(*id);
-            load.region_score = cluster.pd().region_score(*id);
-            load.slow_score = cluster.slow_score(*id);
+            let statistics = by_store.entry(*id).or_default();
+            statistics.counts = cluster.pd().store_counts(*id);
+            statistics.region_score = cluster.pd().region_score(*id);
+            statistics.slow_score = cluster.slow_score(*id);
         }
+
+        // A store's later start replaces its earlier one in the map.
         let starts = cluster.events().iter().filter_map(|event| {
             let EventKind::StoreStarted(store) = event.kind else { return None };
             Some((store, event.at))
         });
-        let version = sim::Release::like(&cluster.knobs()).name();
         let stores = cluster.pd().stores().keys().copied();
-        let unheard = stores.filter(|store| !cluster.pd().has_heard(*store)).collect();
-        let fields = cluster.knobs().store_fields;
-        Figures { now: cluster.now(), version, fields, loads, started: starts.collect(), unheard }
+        Figures {
+            now: cluster.now(),
+            version: sim::Release::like(&cluster.knobs()).name(),
+            fields: cluster.knobs().store_fields,
+            loads: by_store,
+            started: starts.collect(),
+            unheard: stores.filter(|store| !cluster.pd().has_heard(*store)).collect(),
+        }
     }
 
-    /// A store's disk as PD shows it. A leader of PD stores no sizes for the next one.
+    /// A store's disk as PD shows it. Sizes are not persisted, so a new PD leader shows zeros until
+    /// the store's next heartbeat.
     pub(super) fn space(&self, record: &StoreRecord) -> DiskSpace {
         if self.unheard.contains(&record.meta.id) { DiskSpace::default() } else { record.space }
     }
@@ -154,124 +164,140 @@ impl Figures {
         self.loads.get(&store).copied().unwrap_or_default()
     }
 
-    /// When the store's process last started; those of the beginning did at 0.
+    /// When the store's process last started; 0 if it has run since the simulation began.
     pub(super) fn started(&self, store: StoreId) -> Millis {
         self.started.get(&store).copied().unwrap_or_default()
     }
 
-    /// From its start to its last heartbeat, if that is later. PD: `StoreInfo.GetUptime`.
+    /// The time from a store's start to its last heartbeat; `None` without a heartbeat since the
+    /// start. PD: `StoreInfo.GetUptime`.
     pub(super) fn uptime(&self, record: &StoreRecord) -> Option<String> {
         let started = self.started(record.meta.id);
-        let until = record.last_heartbeat.filter(|at| started < *at)?;
+        let until = record.last_heartbeat.filter(|heartbeat| *heartbeat > started)?;
         Some(go_duration(until.since(started)))
     }
 }
 
-fn store_json(record: &StoreRecord, figures: &Figures, states: States) -> Value {
+/// One store as pd-ctl prints it: its metadata under `store`, and its statistics under `status`.
+fn store_json(record: &StoreRecord, all_stores: &Figures, states: States) -> Value {
     let meta = &record.meta;
-    let labels = labels(record).map(|(key, value)| json!({"key": key, "value": value}));
-    let labels: Vec<Value> = labels.collect();
     let mut store = json!({"id": meta.id.0, "address": meta.address});
-    // metapb: `StoreState`, where 0 is Up.
+
+    // metapb's `StoreState`, where 0 is Up and is omitted.
     let state = match record.state {
         StoreState::Up => None,
         StoreState::Offline => Some(1),
         StoreState::Tombstone => Some(2),
     };
-    // 5.x has no `node_state`, and its pd-ctl hides nothing.
-    let is_old = figures.fields == StoreFields::State;
+    // 5.x has no `node_state`, and its pd-ctl always shows `state`.
+    let is_5x = all_stores.fields == StoreFields::State;
     if let Some(state) = state
-        && (is_old || states == States::All)
+        && (is_5x || states == States::All)
     {
         store["state"] = json!(state);
     }
+    let labels: Vec<Value> =
+        labels(record).map(|(key, value)| json!({"key": key, "value": value})).collect();
     if !labels.is_empty() {
         store["labels"] = json!(labels);
     }
-    let started = WALL_CLOCK_START_MS + figures.started(meta.id).0;
-    store["version"] = json!(figures.version);
-    if !is_old || meta.engine == Engine::TiFlash {
+
+    let started_ms = WALL_CLOCK_START_MS + all_stores.started(meta.id).0;
+    store["version"] = json!(all_stores.version);
+    if !is_5x || meta.engine == Engine::TiFlash {
         store["peer_address"] = json!(meta.peer_address());
     }
     store["status_address"] = json!(status_address(meta));
-    // There is no binary that could have one.
+    // A simulated store has no binary, so the hash is a placeholder.
     store["git_hash"] = json!("0".repeat(40));
-    store["start_timestamp"] = json!(started / 1_000);
+    store["start_timestamp"] = json!(started_ms / 1_000);
     store["deploy_path"] = json!(format!("/tikv/{}/bin", meta.id));
-    if let Some(at) = record.last_heartbeat {
-        let nanoseconds = (WALL_CLOCK_START_MS + at.0) * 1_000_000;
+    if let Some(heartbeat) = record.last_heartbeat {
+        let nanoseconds = (WALL_CLOCK_START_MS + heartbeat.0) * 1_000_000;
         store["last_heartbeat"] = json!(nanoseconds);
     }
+
     if record.physically_destroyed {
         store["physically_destroyed"] = json!(true);
     }
     if let Some(state) = node_state(record)
-        && !is_old
+        && !is_5x
         && states != States::Name
     {
         store["node_state"] = json!(state);
     }
-    store["state_name"] = json!(record.status(figures.now).name());
-    json!({"store": store, "status": status(record, figures)})
+    store["state_name"] = json!(record.status(all_stores.now).name());
+    json!({"store": store, "status": status(record, all_stores)})
 }
 
-/// The store's labels, the engine's first.
+/// The store's labels. For TiFlash, `engine=tiflash` comes first.
 pub(super) fn labels(record: &StoreRecord) -> impl Iterator<Item = (&str, &str)> {
-    let engine = (record.meta.engine == Engine::TiFlash).then_some(("engine", "tiflash"));
+    let is_tiflash = record.meta.engine == Engine::TiFlash;
+    let engine = if is_tiflash { Some(("engine", "tiflash")) } else { None };
     let others = record.meta.labels.iter().map(|(key, value)| (key.as_str(), value.as_str()));
     engine.into_iter().chain(others)
 }
 
-/// metapb: `NodeState`, where 0 is Preparing and left out.
+/// The number of metapb's `NodeState`. `None` for Preparing, which is 0 and therefore omitted.
 fn node_state(record: &StoreRecord) -> Option<u64> {
     match record.state {
-        StoreState::Up => (!record.preparing).then_some(1),
+        StoreState::Up if record.preparing => None,
+        StoreState::Up => Some(1),
         StoreState::Offline => Some(2),
         StoreState::Tombstone => Some(3),
     }
 }
 
-/// Where a store tells its metrics: as far from the default port as the address that is known.
+/// The address at which a store serves its metrics. Its port has the same offset from the default
+/// status port as the store's service port has from the default service port.
 pub(super) fn status_address(meta: &StoreMeta) -> String {
     let (host, port) = meta.address.rsplit_once(':').unwrap_or((&meta.address, ""));
-    let (own, status): (u32, u32) = match meta.engine {
+    let (default_port, default_status_port): (u32, u32) = match meta.engine {
         Engine::TiKv => (20_160, 20_180),
         Engine::TiFlash => (3_930, 20_292),
     };
-    let port = port.parse().unwrap_or(own);
-    format!("{host}:{}", (status + port).saturating_sub(own))
+    let port = port.parse().unwrap_or(default_port);
+    format!("{host}:{}", (default_status_port + port).saturating_sub(default_port))
 }
 
-fn status(record: &StoreRecord, figures: &Figures) -> Value {
-    let load = figures.load(record.meta.id);
+/// The `status` object of a store: disk space, counts and scores, and times.
+fn status(record: &StoreRecord, all_stores: &Figures) -> Value {
+    let statistics = all_stores.load(record.meta.id);
+    let space = all_stores.space(record);
     let mut fields = json!({
-        "capacity": bytes(figures.space(record).capacity_mib),
-        "available": bytes(figures.space(record).available_mib),
-        "used_size": bytes(figures.space(record).used_mib),
+        "capacity": bytes(space.capacity_mib),
+        "available": bytes(space.available_mib),
+        "used_size": bytes(space.used_mib),
     });
-    for (name, value) in scores(record, load) {
+    for (name, value) in scores(record, statistics) {
         fields[name] = value;
     }
-    let learners = if figures.fields == StoreFields::State { 0 } else { load.learners };
-    let counts = [("learner_count", learners), ("pending_peer_count", load.pending)];
+
+    // These counts are omitted if they are 0, and 5.x has no `learner_count`.
+    let learners = if all_stores.fields == StoreFields::State { 0 } else { statistics.learners };
+    let counts = [("learner_count", learners), ("pending_peer_count", statistics.pending)];
     for (name, count) in counts.into_iter().filter(|(_, count)| 0 < *count) {
         fields[name] = json!(count);
     }
-    fields["slow_score"] = json!(load.slow_score);
-    let started = WallClock::at(figures.started(record.meta.id)).in_json();
+    fields["slow_score"] = json!(statistics.slow_score);
+
+    let started = WallClock::at(all_stores.started(record.meta.id)).in_json();
     fields["start_ts"] = json!(started);
-    if let Some(at) = record.last_heartbeat {
-        fields["last_heartbeat_ts"] = json!(WallClock::at(at).in_json());
+    if let Some(heartbeat) = record.last_heartbeat {
+        fields["last_heartbeat_ts"] = json!(WallClock::at(heartbeat).in_json());
     }
-    if let Some(uptime) = figures.uptime(record) {
+    if let Some(uptime) = all_stores.uptime(record) {
         fields["uptime"] = json!(uptime);
     }
     fields
 }
 
-/// The figures by which PD balances leaders and Regions, in the order of pd-ctl and of TiDB.
-pub(super) fn scores(record: &StoreRecord, load: Load) -> [(&'static str, Value); 8] {
-    let (counts, weights) = (load.counts, &record.weights);
+/// The values by which PD balances leaders and Regions, in the order of pd-ctl's fields and TiDB's
+/// columns.
+pub(super) fn scores(record: &StoreRecord, statistics: Load) -> [(&'static str, Value); 8] {
+    let counts = statistics.counts;
+    let weights = &record.weights;
+    // The score is leaders / weight, and both weight and score are in thousandths (`ONE` is 1000).
     // PD divides by a millionth where the weight is 0. PD: `pkg/core/store.go:LeaderScore`.
     let scaled = counts.leaders * ONE * ONE;
     let leader_score = scaled.checked_div(weights.leader).unwrap_or(scaled * ONE);
@@ -282,28 +308,34 @@ pub(super) fn scores(record: &StoreRecord, load: Load) -> [(&'static str, Value)
         ("leader_size", json!(counts.leader_mib)),
         ("region_count", json!(counts.regions)),
         ("region_weight", ratio(weights.region)),
-        ("region_score", json!(load.region_score)),
+        ("region_score", json!(statistics.region_score)),
         ("region_size", json!(counts.region_mib)),
     ]
 }
 
-/// Mebibytes as PD prints sizes: four digits that count, in the largest unit, e.g. `1.5GiB`.
+/// Formats mebibytes as PD prints sizes: in the largest fitting unit, with up to four significant
+/// digits, e.g. `1.5GiB`.
 /// go-units: `BytesSize`.
 pub(super) fn bytes(mib: u64) -> String {
     const UNITS: [&str; 3] = ["MiB", "GiB", "TiB"];
+    const SIGNIFICANT_DIGITS: u32 = 4;
     if mib == 0 {
         return "0B".to_owned();
     }
+
     let mut unit = 0;
-    while unit + 1 < UNITS.len() && 1 << (10 * (unit + 1)) <= mib {
+    let mut mib_per_unit: u64 = 1;
+    while unit + 1 < UNITS.len() && mib >= mib_per_unit * 1024 {
         unit += 1;
+        mib_per_unit *= 1024;
     }
-    let one = 1_u64 << (10 * unit);
-    let whole = mib / one;
-    let decimals = 4_u32.saturating_sub(whole.to_string().len() as u32);
+
+    let whole_digits = (mib / mib_per_unit).to_string().len() as u32;
+    let decimals = SIGNIFICANT_DIGITS.saturating_sub(whole_digits);
     let scale = 10_u64.pow(decimals);
-    // Rounded half up, which differs from Go's only where a tie is exact.
-    let scaled = (mib * scale + one / 2) / one;
+    // Rounded half up, which differs from Go's rounding only for an exact tie.
+    let scaled = (mib * scale + mib_per_unit / 2) / mib_per_unit;
+
     let fraction = format!("{:0width$}", scaled % scale, width = decimals as usize);
     let fraction = match decimals {
         0 => "",
@@ -315,14 +347,15 @@ pub(super) fn bytes(mib: u64) -> String {
 
 /// Milliseconds as Go prints a duration, e.g. `2h0m0.1s`.
 pub(super) fn go_duration(ms: u64) -> String {
-    if (1..1_000).contains(&ms) {
+    if (1..SECOND).contains(&ms) {
         return format!("{ms}ms");
     }
-    let (hours, minutes) = (ms / 3_600_000, ms / 60_000 % 60);
-    let thousandths = format!("{:03}", ms % 1_000);
+    let hours = ms / HOUR;
+    let minutes = ms % HOUR / MINUTE;
+    let thousandths = format!("{:03}", ms % SECOND);
     let fraction = thousandths.trim_end_matches('0');
     let point = if fraction.is_empty() { "" } else { "." };
-    let seconds = format!("{}{point}{fraction}s", ms / 1_000 % 60);
+    let seconds = format!("{}{point}{fraction}s", ms % MINUTE / SECOND);
     match (hours, minutes) {
         (0, 0) => seconds,
         (0, _) => format!("{minutes}m{seconds}"),
@@ -330,18 +363,18 @@ pub(super) fn go_duration(ms: u64) -> String {
     }
 }
 
-/// `pd-ctl store remove-tombstone`, once it is done: the stores that PD could not erase, if any.
+/// The output of `pd-ctl store remove-tombstone`, which PD has just carried out.
 ///
 /// # Errors
-/// PD's refusal, with those that are left.
+/// Some Tombstone stores remain, because they still hold Regions.
 pub(super) fn remove_tombstone(cluster: &Cluster) -> Result<String, sim::Refusal> {
     let records = cluster.pd().stores().values();
-    let left = records.filter(|record| record.state == StoreState::Tombstone);
-    let left: Vec<StoreId> = left.map(|record| record.meta.id).collect();
-    match left.is_empty() {
-        true => Ok("Success!".to_owned()),
-        false => Err(sim::Refusal::TombstonesHoldRegions(left)),
+    let tombstones = records.filter(|record| record.state == StoreState::Tombstone);
+    let remaining: Vec<StoreId> = tombstones.map(|record| record.meta.id).collect();
+    if !remaining.is_empty() {
+        return Err(sim::Refusal::TombstonesHoldRegions(remaining));
     }
+    Ok("Success!".to_owned())
 }
 
 #[cfg(test)]

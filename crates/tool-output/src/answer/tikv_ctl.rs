@@ -1,4 +1,4 @@
-//! What `tikv-ctl` says of a store's disk.
+//! The output of `tikv-ctl`, which reads and edits the data on a store's disk.
 
 use sim::sorted::SortedMap;
 
@@ -12,7 +12,8 @@ use text::Lang;
 use super::pretty;
 use super::refused;
 
-/// The answers of `tombstone` and `recreate-region`. TiKV: `cmd/tikv-ctl/src/executor.rs`.
+/// The output of `tombstone` or `recreate-region`, which has just run; `None` for other commands.
+/// TiKV: `cmd/tikv-ctl/src/executor.rs`.
 pub(super) fn accepted(cluster: &Cluster, command: &MachineCommand) -> Option<String> {
     if let MachineCommand::Tombstone { .. } = command {
         return Some("success!".to_owned());
@@ -20,49 +21,56 @@ pub(super) fn accepted(cluster: &Cluster, command: &MachineCommand) -> Option<St
     let MachineCommand::RecreateRegion { .. } = command else { return None };
     cluster.events().iter().rev().find_map(|event| {
         let EventKind::EmptyRegionCreated(region) = &event.kind else { return None };
-        let (id, peer) = (region.id, region.peers.first()?.id);
+        let id = region.id;
+        let peer = region.peers.first()?.id;
         Some(format!("initing empty region {id} with peer_id {peer}...\nsuccess"))
     })
 }
 
-/// `tikv-ctl … raft region …`: what lies on a store's disk, by the region's id as text.
+/// `tikv-ctl … raft region …`: the Raft state on a store's disk, of one Region or of all.
 /// TiKV: `cmd/tikv-ctl/src/executor.rs:dump_region_info`.
 ///
 /// # Errors
 /// There is no such store, or a running one lacks the Region.
 pub fn raft_region(
     cluster: &Cluster,
-    at: &Place,
+    target: &Place,
     region: Option<RegionId>,
     lang: Lang,
 ) -> Result<String, String> {
-    let store = match at {
+    let store = match target {
         Place::Store(id) => cluster.store(*id).ok_or(Refusal::UnknownStore(*id)),
         Place::Directory(hosts, path) => cluster
             .store_in_directory(hosts, path)
             .and_then(|id| cluster.store(id).ok_or(Refusal::UnknownStore(id))),
         Place::Host(address) => {
-            let found = cluster.stores().find(|store| store.meta().listens_at(address));
-            found.ok_or_else(|| Refusal::UnknownAddress(address.clone()))
+            let store = cluster.stores().find(|store| store.meta().listens_at(address));
+            store.ok_or_else(|| Refusal::UnknownAddress(address.clone()))
         }
     };
     let store = store.map_err(|refusal| refused(cluster, &refusal, lang))?;
     let peers = if store.is_unmounted() { SortedMap::new() } else { store.peers_on_disk() };
+
+    // Only a running store, reached with `--host`, reports a missing Region as an error.
     // TiKV: `src/server/debug.rs:region_info`.
-    if let (Place::Host(_), Some(region)) = (at, region)
+    if let (Place::Host(_), Some(region)) = (target, region)
         && !peers.contains_key(&region)
     {
         let error = format!("RpcFailure: 5-NOT_FOUND info for region {region}");
         return Err(format!("DebugClient::region_info: {error}"));
     }
-    let asked = peers.iter().filter(|(id, _)| region.is_none_or(|region| region == **id));
+
+    // The keys are strings, so Region 10 comes before Region 9.
+    let selected = peers.iter().filter(|(id, _)| region.is_none_or(|region| region == **id));
     let infos: SortedMap<String, Value> =
-        asked.map(|(id, peer)| (id.to_string(), region_info(peer))).collect();
+        selected.map(|(id, peer)| (id.to_string(), region_info(peer))).collect();
     Ok(pretty(&Value::from_iter([("region_infos", Value::from_iter(infos))])))
 }
 
+/// One Region's entry in `raft region`: the three states that TiKV persists for a peer.
 fn region_info(peer: &PeerOnDisk) -> Value {
-    let (region, (index, term)) = (&peer.region, peer.truncated);
+    let region = &peer.region;
+    let (index, term) = peer.truncated;
     let members = region.peers.iter().map(
         |member| json!({"id": member.id.0, "role": member.role.name(), "store_id": member.store.0}),
     );

@@ -1,4 +1,4 @@
-//! What TiUP prints: the table of `display`, and the main lines of its other commands.
+//! The output of `tiup cluster`: the table of `display`, and the main lines of its other commands.
 
 use commands::words::List;
 use sim::sorted::Order;
@@ -11,9 +11,14 @@ use super::members::deploy_dir;
 use super::refused;
 use super::store::status_address;
 
-/// The answer to the command that has just begun.
+/// The output so far of the TiUP command that has just begun, or its error if it has already
+/// failed.
 pub(super) fn accepted(cluster: &Cluster, lang: Lang) -> Result<String, Refusal> {
-    cluster.tiup().latest().and_then(|job| job.result.clone()).transpose()?;
+    if let Some(job) = cluster.tiup().latest()
+        && let Some(Err(error)) = &job.result
+    {
+        return Err(error.clone());
+    }
     Ok(output(cluster, lang))
 }
 
@@ -24,6 +29,7 @@ pub(super) fn output(cluster: &Cluster, lang: Lang) -> String {
     if !job.skipped.is_empty() {
         lines.insert(0, text!(lang, "tiup-skipped", stores = List(&job.skipped)));
     }
+    // The last line says how the command has ended, or that it still runs.
     lines.push(match (&job.result, &job.action) {
         (None, _) => lang.text("tiup-running").to_owned(),
         (Some(Err(error)), _) => refused(cluster, error, lang),
@@ -43,13 +49,15 @@ pub(super) fn display(cluster: &Cluster, selected: &Nodes) -> String {
         cluster.pd().members().deployed().filter(|member| selected.includes_member(*member));
     rows.extend(members.map(|member| member_row(cluster, member)));
     if selected.includes(Role::Tidb, |id| id == TIDB_ID) {
-        let host = host_and_port(TIDB_ID).0;
+        let (host, _) = host_and_port(TIDB_ID);
         rows.push([TIDB_ID, "tidb", host, "4000/10080", "Up", "-", "/tidb/1"].map(str::to_owned));
     }
     let mut nodes = cluster.tiup_nodes(selected);
     nodes.order_by_key(|node| (Role::of(node.engine), host_and_port(&node.address)));
     rows.extend(nodes.iter().map(|node| row(cluster, node)));
     let mut text = draw(&rows);
+
+    // TiUP offers to prune the nodes that were scaled in and have become Tombstone.
     let is_tombstone = |node: &StoreMeta| {
         let record = cluster.record_of_node(node).ok().flatten();
         record.is_some_and(|record| record.status(cluster.now()) == StoreStatus::Tombstone)
@@ -66,27 +74,32 @@ pub(super) fn display(cluster: &Cluster, selected: &Nodes) -> String {
     text
 }
 
-/// Without a leader, a running member fails TiUP's check of its health like a stopped one.
-/// TiUP: `pkg/cluster/spec/pd.go:Status`.
+/// The row of a PD member in `display`. Without a PD leader, a running member fails TiUP's health
+/// check like a stopped one. TiUP: `pkg/cluster/spec/pd.go:Status`.
 fn member_row(cluster: &Cluster, member: PdMemberId) -> [String; 7] {
     let status = match cluster.pd().leader() {
         Some(leader) if leader == member => "Up|L",
         Some(_) if cluster.pd().members().is_running(member) => "Up",
         Some(_) | None => "Down",
     };
-    let (id, host, deploy) = (member.address(), member.name(), deploy_dir(member));
+    let id = member.address();
+    let host = member.name();
+    let deploy = deploy_dir(member);
     [id.as_str(), "pd", &host, "2379/2380", status, &format!("{deploy}/data"), &deploy]
         .map(str::to_owned)
 }
 
+/// The row of a TiKV or TiFlash node in `display`.
 fn row(cluster: &Cluster, node: &StoreMeta) -> [String; 7] {
     let id = node_id(node.engine, &node.address);
     let addresses: &[&str] = match node.engine {
         Engine::TiKv => &[&id, &status_address(node)],
         Engine::TiFlash => &[&id, &node.address, &node.peer_address(), &status_address(node)],
     };
-    let ports: Vec<&str> = addresses.iter().map(|address| host_and_port(address).1).collect();
-    let (role, host) = (Role::of(node.engine).name(), host_and_port(&id).0);
+    let ports: Vec<&str> =
+        addresses.iter().map(|address| host_and_port(address)).map(|(_, port)| port).collect();
+    let role = Role::of(node.engine).name();
+    let (host, _) = host_and_port(&id);
     let deploy = format!("/tikv/{}", node.id);
     [
         id.as_str(),
@@ -100,7 +113,8 @@ fn row(cluster: &Cluster, node: &StoreMeta) -> [String; 7] {
     .map(str::to_owned)
 }
 
-/// TiUP asks only PD about a store. TiUP: `pkg/cluster/spec/tikv.go:checkStoreStatus`.
+/// A store's status in `display`. TiUP asks only PD, never the store itself.
+/// TiUP: `pkg/cluster/spec/tikv.go:checkStoreStatus`.
 fn status(cluster: &Cluster, node: &StoreMeta) -> &'static str {
     let Ok(record) = cluster.record_of_node(node) else { return "Down" };
     match record.map(|record| record.status(cluster.now())) {
@@ -110,6 +124,7 @@ fn status(cluster: &Cluster, node: &StoreMeta) -> &'static str {
     }
 }
 
+/// Aligns the rows of `display` in columns. The first row has the headings, which are underlined.
 fn draw(rows: &[[String; 7]]) -> String {
     let width = |column: usize| rows.iter().map(|row| row[column].len()).max().unwrap_or_default();
     let widths: [usize; 7] = std::array::from_fn(width);
@@ -118,8 +133,8 @@ fn draw(rows: &[[String; 7]]) -> String {
         cells.collect::<Vec<_>>().join("  ").trim_end().to_owned()
     };
     let mut lines: Vec<String> = rows.iter().map(line).collect();
-    let rule: [String; 7] = std::array::from_fn(|column| "-".repeat(rows[0][column].len()));
-    lines.insert(1, line(&rule));
+    let underlines: [String; 7] = std::array::from_fn(|column| "-".repeat(rows[0][column].len()));
+    lines.insert(1, line(&underlines));
     lines.push(format!("Total nodes: {}", rows.len() - 1));
     lines.join("\n")
 }

@@ -1,4 +1,5 @@
-//! What TiKV prints of its connections: resolves, connects, and what comes of them.
+//! TiKV's log lines for failing to resolve (look up in PD) the address of another store, `target`,
+//! or to connect to it. Their text and level differ between releases, as `behaviors` records.
 //! TiKV: `src/server/{raft_client.rs, resolve.rs}`, `pd_client/src/util.rs`.
 
 use sim::event::ResolveVerdict;
@@ -8,95 +9,98 @@ use sim::{Event, EventKind, Knobs, StoreId};
 
 use super::{Fields, Level, LogLine, Printer};
 
-/// The message of the error that a failed lookup leaves, for which operators search their logs.
+/// The error message of a failed lookup. Operators search their logs for it.
 pub const LOOKUP_ERROR: &str = "resolve store address failed";
 
-/// The message of the warning that takes its place from 8.5.8 on.
+/// The warning that replaces [`LOOKUP_ERROR`] from 8.5.8 on.
 pub const LOOKUP_WARNING: &str = "store is not found in PD, retrying resolve";
 
-/// The level of the lines about connections that fail.
-pub(super) fn level(knobs: &Knobs) -> Level {
-    match knobs.connect_timeout_log {
+/// The level at which this release logs failed connections.
+pub(super) fn level(behaviors: &Knobs) -> Level {
+    match behaviors.connect_timeout_log {
         ConnectTimeoutLog::Error => Level::Error,
         ConnectTimeoutLog::Warn => Level::Warn,
     }
 }
 
+/// The lines of one failed resolve. `verdict` is how the Raft client reacts to `error`.
 pub(super) fn failed_resolve(
     printer: Printer,
     target: StoreId,
     error: GetStoreError,
     verdict: ResolveVerdict,
-    knobs: &Knobs,
+    behaviors: &Knobs,
 ) -> Vec<LogLine> {
-    let mut out = Vec::new();
-    if prints_hint(error, knobs) {
-        out.push(printer.info(
+    let mut lines = Vec::new();
+    if prints_hint(error, behaviors) {
+        lines.push(printer.info(
             "resolve.rs:121",
             "resolve store not found",
             &[("store_id", &target)],
         ));
     }
+
     let source = match verdict {
-        ResolveVerdict::RetryQuiet => return out,
+        ResolveVerdict::RetryQuiet => return lines,
         ResolveVerdict::RetryWarned => {
             let fields: Fields<'_> = &[("retry_interval", &"5s"), ("store_id", &target)];
-            out.push(printer.line(Level::Warn, "raft_client.rs:895", LOOKUP_WARNING, fields));
-            return out;
+            lines.push(printer.line(Level::Warn, "raft_client.rs:895", LOOKUP_WARNING, fields));
+            return lines;
         }
         ResolveVerdict::RetryLoud => "raft_client.rs:836",
         ResolveVerdict::Blacklisted => "raft_client.rs:851",
     };
-    let error = resolve_error(target, error, knobs, verdict);
+    let error = resolve_error(target, error, behaviors, verdict);
     let fields: Fields<'_> = &[("err_code", &"KV:Unknown"), ("err", &error), ("store_id", &target)];
-    out.push(printer.line(Level::Error, source, LOOKUP_ERROR, fields));
-    out
+    lines.push(printer.line(Level::Error, source, LOOKUP_ERROR, fields));
+    lines
 }
 
-/// From 7.5.0 to 8.5.7 the resolver itself also says that PD does not know a store.
-fn prints_hint(error: GetStoreError, knobs: &Knobs) -> bool {
-    error == GetStoreError::NotFound && knobs.not_found_line == NotFoundLine::Info
+/// Whether the resolver itself logs that PD does not know the store, as from 7.5.0 to 8.5.7.
+fn prints_hint(error: GetStoreError, behaviors: &Knobs) -> bool {
+    error == GetStoreError::NotFound && behaviors.not_found_line == NotFoundLine::Info
 }
 
 /// How many lines a failed resolve leaves; `None` for other events.
-pub(super) fn resolve_lines(event: &Event, knobs: &Knobs) -> Option<u64> {
+pub(super) fn resolve_lines(event: &Event, behaviors: &Knobs) -> Option<u64> {
     let EventKind::ResolveFailed { error, verdict, .. } = &event.kind else {
         return None;
     };
-    let line = match verdict {
+    let client_lines = match verdict {
         ResolveVerdict::RetryQuiet => 0,
         ResolveVerdict::RetryLoud | ResolveVerdict::RetryWarned | ResolveVerdict::Blacklisted => 1,
     };
-    Some(line + u64::from(prints_hint(*error, knobs)))
+    let resolver_lines = u64::from(prints_hint(*error, behaviors));
+    Some(client_lines + resolver_lines)
 }
 
-/// The field `err`: the type and text of the error, which changed more than once.
+/// The `err` field of a failed resolve: TiKV's error in its `Debug` form, which differs by release.
 fn resolve_error(
     target: StoreId,
     error: GetStoreError,
-    knobs: &Knobs,
+    behaviors: &Knobs,
     verdict: ResolveVerdict,
 ) -> String {
-    let other = |text: String| format!("Other({text:?})");
+    let other_error = |text: String| format!("Other({text:?})");
     match error {
-        GetStoreError::Tombstone => match knobs.tombstone {
-            TombstoneAnswer::Retry => other(format!(
+        GetStoreError::Tombstone => match behaviors.tombstone {
+            TombstoneAnswer::Retry => other_error(format!(
                 "[src/server/resolve.rs:85]: unknown error StoreTombstone(\"id: {target} state: \
                  Tombstone\")"
             )),
             TombstoneAnswer::RemovedText => {
-                other(format!("[src/server/resolve.rs:91]: store {target} has been removed"))
+                other_error(format!("[src/server/resolve.rs:91]: store {target} has been removed"))
             }
             TombstoneAnswer::Typed => format!("StoreTombstone({target})"),
         },
         GetStoreError::NotFound if verdict == ResolveVerdict::Blacklisted => {
             format!("StoreTombstone({target})")
         }
-        GetStoreError::NotFound if knobs.unknown_store_reply == UnknownStoreReply::Header => {
-            let of_pd = format!("[components/pd_client/src/util.rs:953]: {}", not_found(target));
-            other(format!("[src/server/resolve.rs:124]: unknown error {of_pd:?}"))
+        GetStoreError::NotFound if behaviors.unknown_store_reply == UnknownStoreReply::Header => {
+            let pd_error = format!("[components/pd_client/src/util.rs:953]: {}", not_found(target));
+            other_error(format!("[src/server/resolve.rs:124]: unknown error {pd_error:?}"))
         }
-        GetStoreError::NotFound | GetStoreError::Unreachable => other(format!(
+        GetStoreError::NotFound | GetStoreError::Unreachable => other_error(format!(
             "[src/server/resolve.rs:124]: unknown error {}",
             grpc_error(target, error)
         )),
@@ -107,7 +111,7 @@ fn not_found(target: StoreId) -> String {
     format!("invalid store ID {target}, not found")
 }
 
-/// A failure of gRPC as `pd_client` shows it.
+/// A failed `GetStore` call to PD, as TiKV's `pd_client` prints the gRPC error.
 pub(super) fn grpc_error(target: StoreId, error: GetStoreError) -> String {
     let (code, message) = match error {
         GetStoreError::NotFound | GetStoreError::Tombstone => ("2-UNKNOWN", not_found(target)),

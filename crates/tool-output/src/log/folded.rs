@@ -1,4 +1,7 @@
-//! A log in which lines that repeat are folded into one entry.
+//! A log in which repetitions of a line are folded into one entry.
+//!
+//! Events are identified by their index in the run's list of events. A query with `event_count`
+//! sees the log as it was after that many events, so the timeline can go back.
 
 use sim::sorted::{Order, SortedMap};
 
@@ -6,14 +9,14 @@ use sim::event::ResolveVerdict;
 use sim::message::GetStoreError;
 use sim::{Event, EventKind as E, Knobs, Millis, StoreId};
 
-use super::{Level, LogFile, lines};
+use super::{Level, LogFile, LogLine, lines};
 
-/// A line of the log and its repeats, if it has any.
+/// A log line, together with its repetitions, if any.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Repeats {
     /// The first event, as an index into the run's events.
     pub first: usize,
-    /// The newest event.
+    /// The index of the newest event.
     pub last: usize,
     pub count: u64,
     pub first_at: Millis,
@@ -26,8 +29,10 @@ pub struct Repeats {
 impl Repeats {
     /// Milliseconds between two repeats, on average; `None` without a repeat.
     pub fn interval_ms(&self) -> Option<u64> {
-        let repeats = self.count.checked_sub(1).filter(|repeats| 0 < *repeats)?;
-        Some(self.last_at.since(self.first_at) / repeats)
+        if self.count <= 1 {
+            return None;
+        }
+        Some(self.last_at.since(self.first_at) / (self.count - 1))
     }
 }
 
@@ -36,15 +41,17 @@ impl Repeats {
 #[derive(Clone, Debug, Default)]
 pub struct FoldedLog {
     entries: Vec<Entry>,
-    /// Where the entries of repeating events are.
+    /// For each event that can repeat, the position of its entry in `entries`.
     folded: SortedMap<FoldKey, usize>,
-    /// The events that have lines, as indices.
+    /// The indices of the events that have log lines.
     printed: Vec<usize>,
+    /// How many events have been read.
     read: usize,
 }
 
 #[derive(Clone, Debug)]
 struct Entry {
+    /// The index and time of the first event.
     first: (usize, Millis),
     /// The later events that print the same line, in order.
     repeats: Vec<(usize, Millis)>,
@@ -53,15 +60,17 @@ struct Entry {
 }
 
 impl Entry {
-    /// The entry as it was after the first `upto` events, of which one is its own.
-    fn after(&self, upto: usize) -> Repeats {
-        let repeats = &self.repeats[..self.repeats.partition_point(|(index, _)| *index < upto)];
+    /// The entry as it was after `event_count` events, which must include its first event.
+    fn after(&self, event_count: usize) -> Repeats {
+        let repeat_count = self.repeats.partition_point(|(index, _)| *index < event_count);
+        let repeats = &self.repeats[..repeat_count];
+        let (first, first_at) = self.first;
         let (last, last_at) = *repeats.last().unwrap_or(&self.first);
         Repeats {
-            first: self.first.0,
+            first,
             last,
             count: 1 + repeats.len() as u64,
-            first_at: self.first.1,
+            first_at,
             last_at,
             file: self.file,
             level: self.level,
@@ -70,67 +79,75 @@ impl Entry {
 }
 
 impl FoldedLog {
-    /// Reads the events that are new since the last time.
-    pub fn read(&mut self, events: &[Event], knobs: &Knobs) {
+    /// Adds the events that are new since the last call. `events` is the run's whole list.
+    pub fn read(&mut self, events: &[Event], behaviors: &Knobs) {
         for (index, event) in events.iter().enumerate().skip(self.read) {
-            self.enter(index, event, knobs);
+            self.enter(index, event, behaviors);
         }
         self.read = events.len();
     }
 
-    fn enter(&mut self, index: usize, event: &Event, knobs: &Knobs) {
+    /// Counts the event as a repetition of an existing entry, or starts a new entry for it.
+    fn enter(&mut self, index: usize, event: &Event, behaviors: &Knobs) {
         let key = FoldKey::of(&event.kind);
         if let Some(position) = key.as_ref().and_then(|key| self.folded.get(key)) {
             self.entries[*position].repeats.push((index, event.at));
             self.printed.push(index);
             return;
         }
-        let Some(line) = lines(event, knobs).pop() else {
+
+        // An event with several lines is represented by its last one.
+        let Some(line) = lines(event, behaviors).pop() else {
             return;
         };
         if let Some(key) = key {
             self.folded.insert(key, self.entries.len());
         }
         self.printed.push(index);
-        let (file, level) = (line.file, line.level);
+        let LogLine { file, level, .. } = line;
         self.entries.push(Entry { first: (index, event.at), repeats: Vec::new(), file, level });
     }
 
-    /// How many of the first `upto` events have lines: equal numbers, equal entries.
-    pub fn printed(&self, upto: usize) -> usize {
-        self.printed.partition_point(|index| *index < upto)
+    /// How many of the first `event_count` events have log lines. While this number stays the same,
+    /// so do the entries.
+    pub fn printed(&self, event_count: usize) -> usize {
+        self.printed.partition_point(|index| *index < event_count)
     }
 
-    /// The newest `limit` entries after the first `upto` events that `wanted` lets through, in the
-    /// order they began. One that still repeats stays among the newest.
+    /// The newest `limit` entries that pass `is_wanted`, in the order they began. An entry is as
+    /// new as its last repetition.
     pub fn newest(
         &self,
-        upto: usize,
+        event_count: usize,
         limit: usize,
-        wanted: impl Fn(&Repeats) -> bool,
+        is_wanted: impl Fn(&Repeats) -> bool,
     ) -> Vec<Repeats> {
-        let begun = self.entries.partition_point(|entry| entry.first.0 < upto);
-        let mut found: Vec<Repeats> = Vec::new();
-        let mut alone = 0;
-        for entry in self.entries[..begun].iter().rev() {
-            // An entry that stands alone is as new as its beginning; one that repeats may be newer.
-            if entry.repeats.is_empty() && alone == limit {
+        let begun_count =
+            self.entries.partition_point(|Entry { first: (index, _), .. }| *index < event_count);
+        let mut candidates: Vec<Repeats> = Vec::new();
+        let mut single_count = 0;
+        for entry in self.entries[..begun_count].iter().rev() {
+            // After `limit` single lines, older ones are out. An older entry that repeats may still
+            // be among the newest.
+            let is_single = entry.repeats.is_empty();
+            if is_single && single_count == limit {
                 continue;
             }
-            let group = entry.after(upto);
-            if wanted(&group) {
-                alone += usize::from(entry.repeats.is_empty());
-                found.push(group);
+            let group = entry.after(event_count);
+            if is_wanted(&group) {
+                single_count += usize::from(is_single);
+                candidates.push(group);
             }
         }
-        found.order_by_key(|group| std::cmp::Reverse(group.last));
-        found.truncate(limit);
-        found.order_by_key(|group| group.first);
-        found
+
+        candidates.order_by_key(|group| std::cmp::Reverse(group.last));
+        candidates.truncate(limit);
+        candidates.order_by_key(|group| group.first);
+        candidates
     }
 }
 
-/// What two events must have in common to be folded.
+/// Events with equal keys are folded. The first store prints the line, the second is its target.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum FoldKey {
     ResolvedFromCache(StoreId, StoreId),
@@ -143,6 +160,7 @@ enum FoldKey {
 }
 
 impl FoldKey {
+    /// The key of an event, or `None` if it is never folded.
     fn of(kind: &E) -> Option<FoldKey> {
         Some(match kind {
             // A quiet retry prints nothing, so it is no repeat of the warning.
@@ -166,7 +184,7 @@ impl FoldKey {
             E::StoreHeartbeatRefused { store, is_tombstone } => {
                 FoldKey::HeartbeatRefused(*store, *is_tombstone)
             }
-            // Every other event changes something, so the next one does not say the same.
+            // Every other event changes the cluster, so its line does not simply repeat.
             _ => return None,
         })
     }

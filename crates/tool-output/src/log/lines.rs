@@ -1,4 +1,7 @@
-//! Each event as the lines that TiKV, PD and TiDB print of it.
+//! Turns each simulated event into the log lines that TiKV, PD or TiDB would print for it.
+//!
+//! [`lines`] routes an event to the function for its subject. Each line cites the file and line of
+//! the real program that prints it. `behaviors` are the ways in which releases differ.
 
 use sim::event::{ForceLeaderRefusal, OperatorEnd, VoteFault};
 use sim::message::PeerChange;
@@ -12,12 +15,103 @@ use sim::{Command, Event, EventKind as E, Knobs, PeerId, StoreId, TableId};
 use super::{Fields, Level, LogFile, LogLine, Printer, connections};
 use crate::answer::stage_json;
 
-/// The lines that an event leaves in the logs: mostly one, two where the real program prints two,
-/// none where it prints none.
-pub fn lines(event: &Event, knobs: &Knobs) -> Vec<LogLine> {
-    let log = |file| Printer { at: event.at, file };
-    let tikv = |store: &StoreId| log(LogFile::Store(*store));
-    let (pd, tidb) = (log(LogFile::Pd), log(LogFile::TiDb));
+const BYTES_PER_MIB: u128 = 1 << 20;
+
+/// The log lines of an event: usually one, but two or none where the real program prints that many.
+pub fn lines(event: &Event, behaviors: &Knobs) -> Vec<LogLine> {
+    // No wildcard here, so that every new kind of event needs a decision.
+    match &event.kind {
+        E::StoreStarted(_)
+        | E::StoreWaitsForPd(_)
+        | E::StoreStartFailed { .. }
+        | E::StoreHeartbeatRefused { .. }
+        | E::DiskUsageChanged { .. }
+        | E::StorePanicked { .. }
+        | E::ReplicationUpdated { .. } => tikv_server_lines(event, behaviors),
+
+        E::BecameLeader { .. }
+        | E::SteppedDown { .. }
+        | E::PeerCreated { .. }
+        | E::SnapshotCanceled { .. }
+        | E::SnapshotApplied { .. }
+        | E::PeerDestroyed { .. }
+        | E::TombstoneRefused { .. } => tikv_peer_lines(event),
+
+        E::RegionSplit { .. }
+        | E::MergePrepared { .. }
+        | E::RegionsMerged { .. }
+        | E::MergeRolledBack { .. }
+        | E::SplitRefused { .. } => tikv_split_and_merge_lines(event),
+
+        E::ForceLeaderRefused { .. }
+        | E::ForceLeaderEntered { .. }
+        | E::ForceLeaderExited { .. }
+        | E::DemotionProposed { .. } => tikv_unsafe_recovery_lines(event),
+
+        E::Resolved { .. }
+        | E::PdRequestFailed { .. }
+        | E::ResolveFailed { .. }
+        | E::Connected { .. }
+        | E::ConnectTimedOut { .. }
+        | E::ConnectionAborted { .. }
+        | E::UnreachableBroadcast { .. } => tikv_connection_lines(event, behaviors),
+
+        E::MembershipChanged { .. }
+        | E::LeaderKnown { .. }
+        | E::OperatorNotSent { .. }
+        | E::OperatorCreated { .. }
+        | E::OperatorEnded { .. } => pd_region_lines(event),
+
+        E::StoreStatusChanged { .. }
+        | E::StoreServing(_)
+        | E::TombstoneKept(_)
+        | E::StoreErased(_) => pd_store_lines(event),
+
+        E::PdLeaderElected
+        | E::PdLeaderLost
+        | E::DrStateSwitched { .. }
+        | E::MaxReplicasSet(_)
+        | E::RecoveryStage { .. } => pd_server_lines(event),
+
+        E::Commanded(Command::SetTiflashReplica { .. })
+        | E::TableCreated { .. }
+        | E::TableDropped { .. }
+        | E::TableSplit { .. }
+        | E::TableDestroyed { .. }
+        | E::ReplicaRuleSet { .. }
+        | E::TableAvailable(_)
+        | E::TableNotReady { .. } => tidb_lines(event),
+
+        // The process is gone or suspended, or the real program logs nothing for the event.
+        E::Commanded(_)
+        | E::TiupEnded { .. }
+        | E::StoreStopped(_)
+        | E::StorePaused(_)
+        | E::SplitBrain { .. }
+        | E::StoreResumed(_)
+        | E::DiskLost(_)
+        | E::EntriesLost { .. }
+        | E::StoreForgotten(_)
+        | E::StoreRegistered(_)
+        | E::StoreReplaced { .. }
+        | E::RegionCacheReset
+        | E::HeartbeatRefused { .. }
+        | E::PeerDown { .. }
+        | E::RepairBlocked { .. }
+        | E::RepairUnblocked(_)
+        | E::PlanSent { .. }
+        | E::StoreReported { .. }
+        | E::LearnerSkipped { .. }
+        | E::OrphanIgnored { .. }
+        | E::EmptyRegionCreated(_)
+        | E::ReplicaChangeHeld { .. }
+        | E::InvariantBroken(_) => Vec::new(),
+    }
+}
+
+/// TiKV's lines about the store as a whole: its start, heartbeats, disk and replication mode.
+fn tikv_server_lines(event: &Event, behaviors: &Knobs) -> Vec<LogLine> {
+    let tikv = |store: &StoreId| Printer::new(event, LogFile::Store(*store));
     let line = match &event.kind {
         E::StoreStarted(store) => tikv(store).info("server.rs:1052", "TiKV is ready to serve", &[]),
         E::StoreWaitsForPd(store) => {
@@ -30,7 +124,7 @@ pub fn lines(event: &Event, knobs: &Knobs) -> Vec<LogLine> {
             return start_failure(tikv(store), error).into_iter().collect();
         }
         E::StoreHeartbeatRefused { store, is_tombstone } => {
-            let error = heartbeat_error(*store, *is_tombstone, knobs);
+            let error = heartbeat_error(*store, *is_tombstone, behaviors);
             tikv(store).line(
                 Level::Error,
                 "pd.rs:1351",
@@ -39,8 +133,9 @@ pub fn lines(event: &Event, knobs: &Knobs) -> Vec<LogLine> {
             )
         }
         E::DiskUsageChanged { store, from, space } => {
-            let (to, available) = (space.usage(), u128::from(space.available_mib) << 20);
-            let capacity = u128::from(space.capacity_mib) << 20;
+            let to = space.usage();
+            let available = u128::from(space.available_mib) * BYTES_PER_MIB;
+            let capacity = u128::from(space.capacity_mib) * BYTES_PER_MIB;
             let message = format!(
                 "disk usage {from:?}->{to:?}, kv available={available}, capacity={capacity}"
             );
@@ -49,6 +144,23 @@ pub fn lines(event: &Event, knobs: &Knobs) -> Vec<LogLine> {
         E::StorePanicked { store, message, .. } => {
             tikv(store).line(Level::Fatal, "lib.rs:553", message, &[])
         }
+        E::ReplicationUpdated { store, state, available } => {
+            let mode = if state.is_some() { "DrAutoSync" } else { "Majority" };
+            let state = state.map_or("", DrState::name);
+            let available: Vec<String> = available.iter().map(StoreId::to_string).collect();
+            let available = available.join(", ");
+            let status = format!("mode: {mode} state: {state} available_stores: [{available}]");
+            tikv(store).info("store.rs:3105", "updating replication mode", &[("status", &status)])
+        }
+        _ => return Vec::new(),
+    };
+    vec![line]
+}
+
+/// TiKV's lines about the life of a peer: its creation, Raft role, snapshots and destruction.
+fn tikv_peer_lines(event: &Event) -> Vec<LogLine> {
+    let tikv = |store: &StoreId| Printer::new(event, LogFile::Store(*store));
+    let line = match &event.kind {
         E::BecameLeader { region, peer, term } => {
             let fields: Fields<'_> =
                 &[("term", term), ("raft_id", &peer.id), ("region_id", region)];
@@ -58,8 +170,38 @@ pub fn lines(event: &Event, knobs: &Knobs) -> Vec<LogLine> {
             let fields: Fields<'_> = &[("term", term), ("raft_id", peer), ("region_id", region)];
             tikv(store).info("raft.rs:842", format!("became follower at term {term}"), fields)
         }
+        E::PeerCreated { region, peer, store } => {
+            let fields: Fields<'_> = &[("peer_id", peer), ("region_id", region)];
+            tikv(store).info("peer.rs:358", "replicate peer", fields)
+        }
+        E::SnapshotCanceled { region, store, .. } => {
+            let fields: Fields<'_> = &[("region_id", region)];
+            tikv(store).info("peer_storage.rs:913", "canceled generating snap", fields)
+        }
+        E::SnapshotApplied { region, store, index } => {
+            let fields: Fields<'_> = &[("index", index), ("region_id", region)];
+            tikv(store).info("peer_storage.rs:684", "apply snapshot with state ok", fields)
+        }
+        E::PeerDestroyed { region, peer, store, .. } => {
+            let fields: Fields<'_> = &[("peer_id", peer), ("region_id", region)];
+            tikv(store).info("peer.rs:1301", "starts destroy", fields)
+        }
+        E::TombstoneRefused { region, peer, store } => tikv(store).info(
+            "store.rs:1920",
+            "tombstone peer receives a stale message, local_peer_id >= to_peer_id in msg",
+            &[("to_peer_id", peer), ("local_peer_id", peer), ("region_id", region)],
+        ),
+        _ => return Vec::new(),
+    };
+    vec![line]
+}
+
+/// TiKV's lines about Regions that split or merge.
+fn tikv_split_and_merge_lines(event: &Event) -> Vec<LogLine> {
+    let tikv = |store: &StoreId| Printer::new(event, LogFile::Store(*store));
+    let line = match &event.kind {
         E::RegionSplit { region, new, store } => {
-            // The region itself counts, too.
+            // TiKV counts the original Region, too.
             let fields: Fields<'_> =
                 &[("split_count", &(new.len() + 1)), ("region_id", &region.id)];
             tikv(store).info("peer.rs:4138", "notify pd with split", fields)
@@ -83,53 +225,17 @@ pub fn lines(event: &Event, knobs: &Knobs) -> Vec<LogLine> {
             let fields: Fields<'_> = &[("err", &error), ("region_id", region)];
             tikv(store).line(Level::Warn, "pd.rs:1155", "ask batch split failed", fields)
         }
-        E::PeerCreated { region, peer, store } => {
-            let fields: Fields<'_> = &[("peer_id", peer), ("region_id", region)];
-            tikv(store).info("peer.rs:358", "replicate peer", fields)
-        }
-        E::SnapshotCanceled { region, store, .. } => {
-            let fields: Fields<'_> = &[("region_id", region)];
-            tikv(store).info("peer_storage.rs:913", "canceled generating snap", fields)
-        }
-        E::SnapshotApplied { region, store, index } => {
-            let fields: Fields<'_> = &[("index", index), ("region_id", region)];
-            tikv(store).info("peer_storage.rs:684", "apply snapshot with state ok", fields)
-        }
-        E::PeerDestroyed { region, peer, store, .. } => {
-            let fields: Fields<'_> = &[("peer_id", peer), ("region_id", region)];
-            tikv(store).info("peer.rs:1301", "starts destroy", fields)
-        }
-        E::TombstoneRefused { region, peer, store } => tikv(store).info(
-            "store.rs:1920",
-            "tombstone peer receives a stale message, local_peer_id >= to_peer_id in msg",
-            &[("to_peer_id", peer), ("local_peer_id", peer), ("region_id", region)],
-        ),
+        _ => return Vec::new(),
+    };
+    vec![line]
+}
+
+/// TiKV's lines during an unsafe recovery: forcing a leader, and demoting the failed voters.
+fn tikv_unsafe_recovery_lines(event: &Event) -> Vec<LogLine> {
+    let tikv = |store: &StoreId| Printer::new(event, LogFile::Store(*store));
+    let line = match &event.kind {
         E::ForceLeaderRefused { region, peer, store, why } => {
-            let fields: Fields<'_> = &[("peer_id", peer), ("region_id", region)];
-            let message = match why {
-                ForceLeaderRefusal::NotInitialized => {
-                    "cannot force leader since this peer is not initialized"
-                }
-                ForceLeaderRefusal::AlreadyLeader => {
-                    "reject pre force leader due to already being leader"
-                }
-                ForceLeaderRefusal::LeaderLease => {
-                    "reject pre force leader due to leader lease may not expired"
-                }
-                ForceLeaderRefusal::HasQuorum => "reject pre force leader due to has quorum",
-                ForceLeaderRefusal::CannotCampaign => "pre force leader failed to campaign",
-                ForceLeaderRefusal::VoteFailed { alive, why } => {
-                    let message = "Unsafe recovery, pre force leader check failed";
-                    let alive: Vec<String> = alive.iter().map(PeerId::to_string).collect();
-                    let alive = format!("{{{}}}", alive.join(", "));
-                    let reason = vote_fault(*why);
-                    let of_votes: Fields<'_> = &[("reason", &reason), ("alive_voter", &alive)];
-                    let fields = [of_votes, fields].concat();
-                    return vec![tikv(store).line(Level::Warn, "peer.rs:1798", message, &fields)];
-                }
-            };
-            let message = format!("Unsafe recovery, {message}");
-            tikv(store).line(Level::Warn, "peer.rs:1480", message, fields)
+            force_leader_refusal_line(tikv(store), why, &[("peer_id", peer), ("region_id", region)])
         }
         E::ForceLeaderEntered { region, peer, store, .. } => {
             let fields: Fields<'_> = &[("peer_id", peer), ("region_id", region)];
@@ -143,14 +249,45 @@ pub fn lines(event: &Event, knobs: &Knobs) -> Vec<LogLine> {
             let fields: Fields<'_> = &[("req", &request), ("region_id", region)];
             tikv(store).info("peer.rs:935", "Unsafe recovery, demoting failed voters", fields)
         }
-        E::ReplicationUpdated { store, state, available } => {
-            let mode = if state.is_some() { "DrAutoSync" } else { "Majority" };
-            let available: Vec<String> = available.iter().map(StoreId::to_string).collect();
-            let (state, available) = (state.map_or("", DrState::name), available.join(", "));
-            let status = format!("mode: {mode} state: {state} available_stores: [{available}]");
-            tikv(store).info("store.rs:3105", "updating replication mode", &[("status", &status)])
-        }
+        _ => return Vec::new(),
+    };
+    vec![line]
+}
 
+/// TiKV's warning that a peer did not become force leader. `peer_fields` identify the peer.
+fn force_leader_refusal_line(
+    tikv: Printer,
+    refusal: &ForceLeaderRefusal,
+    peer_fields: Fields<'_>,
+) -> LogLine {
+    let message = match refusal {
+        ForceLeaderRefusal::NotInitialized => {
+            "cannot force leader since this peer is not initialized"
+        }
+        ForceLeaderRefusal::AlreadyLeader => "reject pre force leader due to already being leader",
+        ForceLeaderRefusal::LeaderLease => {
+            "reject pre force leader due to leader lease may not expired"
+        }
+        ForceLeaderRefusal::HasQuorum => "reject pre force leader due to has quorum",
+        ForceLeaderRefusal::CannotCampaign => "pre force leader failed to campaign",
+        // This check comes after the campaign, and has its own source line and fields.
+        ForceLeaderRefusal::VoteFailed { alive, why } => {
+            let message = "Unsafe recovery, pre force leader check failed";
+            let alive: Vec<String> = alive.iter().map(PeerId::to_string).collect();
+            let alive = format!("{{{}}}", alive.join(", "));
+            let reason = vote_fault(*why);
+            let vote_fields: Fields<'_> = &[("reason", &reason), ("alive_voter", &alive)];
+            let fields = [vote_fields, peer_fields].concat();
+            return tikv.line(Level::Warn, "peer.rs:1798", message, &fields);
+        }
+    };
+    tikv.line(Level::Warn, "peer.rs:1480", format!("Unsafe recovery, {message}"), peer_fields)
+}
+
+/// TiKV's lines about resolving the address of another store, `target`, and connecting to it.
+fn tikv_connection_lines(event: &Event, behaviors: &Knobs) -> Vec<LogLine> {
+    let tikv = |store: &StoreId| Printer::new(event, LogFile::Store(*store));
+    let line = match &event.kind {
         E::Resolved { store, target, address, .. } => {
             let fields: Fields<'_> = &[("addr", address), ("store_id", target)];
             tikv(store).info("raft_client.rs:806", "resolve store address ok", fields)
@@ -161,30 +298,30 @@ pub fn lines(event: &Event, knobs: &Knobs) -> Vec<LogLine> {
             tikv(store).line(Level::Error, "util.rs:460", "request failed", fields)
         }
         E::ResolveFailed { store, target, error, verdict, .. } => {
-            return connections::failed_resolve(tikv(store), *target, *error, *verdict, knobs);
+            return connections::failed_resolve(tikv(store), *target, *error, *verdict, behaviors);
         }
         E::Connected { store, target, address } => {
             let message = "server: new connection with tikv endpoint";
             let fields: Fields<'_> = &[("store_id", target), ("addr", address)];
-            let new = tikv(store).info("raft_client.rs:716", message, fields);
+            let new_connection = tikv(store).info("raft_client.rs:716", message, fields);
             let fields: Fields<'_> = &[("addr", address), ("store_id", target)];
             return vec![
-                new,
+                new_connection,
                 tikv(store).info("raft_client.rs:883", "connection established", fields),
             ];
         }
         E::ConnectTimedOut { store, target, address } => {
             // Before tikv#13677 the client did not wait for its connects, so one that failed looked
             // like a stream that broke.
-            let message = match knobs.reconnect {
+            let message = match behaviors.reconnect {
                 Reconnect::Growing => "connection abort",
                 Reconnect::FiveSeconds => "wait connect timeout",
             };
             let fields: Fields<'_> = &[("addr", address), ("store_id", target)];
-            tikv(store).line(connections::level(knobs), "raft_client.rs:865", message, fields)
+            tikv(store).line(connections::level(behaviors), "raft_client.rs:865", message, fields)
         }
         E::ConnectionAborted { store, target, address } => {
-            let level = connections::level(knobs);
+            let level = connections::level(behaviors);
             let fields: Fields<'_> = &[("addr", address), ("store_id", target)];
             return vec![
                 tikv(store).line(level, "raft_client.rs:908", "connection aborted", fields),
@@ -195,7 +332,15 @@ pub fn lines(event: &Event, knobs: &Knobs) -> Vec<LogLine> {
             let fields: Fields<'_> = &[("unreachable_store_id", unreachable), ("store_id", store)];
             tikv(store).info("store.rs:2947", "broadcasting unreachable", fields)
         }
+        _ => return Vec::new(),
+    };
+    vec![line]
+}
 
+/// PD's lines about a Region: changes that its heartbeats report, and its operators.
+fn pd_region_lines(event: &Event) -> Vec<LogLine> {
+    let pd = Printer::new(event, LogFile::Pd);
+    let line = match &event.kind {
         E::MembershipChanged { region, before, .. } => pd.info(
             "region.go:751",
             "region ConfVer changed",
@@ -206,51 +351,16 @@ pub fn lines(event: &Event, knobs: &Knobs) -> Vec<LogLine> {
                 ("new-confver", &region.epoch.conf_ver),
             ],
         ),
-        // PD prints nothing of the first leader that it hears of.
+        // PD does not log the first leader that it learns of.
         E::LeaderKnown { from: None, .. } => return Vec::new(),
         E::LeaderKnown { region, from: Some(from), leader } => {
             let fields: Fields<'_> =
                 &[("region-id", region), ("from", from), ("to", &leader.store)];
             pd.info("region.go:766", "leader changed", fields)
         }
-        E::StoreStatusChanged { store, to, .. } => {
-            let (source, message) = match to {
-                StoreStatus::Tombstone => ("cluster.go:1602", "store has been Tombstone"),
-                StoreStatus::Offline => ("cluster.go:1545", "store has been offline"),
-                StoreStatus::Up | StoreStatus::Disconnected | StoreStatus::Down => {
-                    return Vec::new();
-                }
-            };
-            pd.line(Level::Warn, source, message, &[("store-id", store)])
-        }
         E::OperatorNotSent { store, .. } => {
             let fields: Fields<'_> = &[("store-id", store)];
             pd.line(Level::Error, "operator_controller.go:482", "invalid store ID", fields)
-        }
-        E::StoreServing(store) => {
-            pd.info("cluster.go:1720", "store has changed to serving", &[("store-id", store)])
-        }
-        E::TombstoneKept(store) => {
-            let fields: Fields<'_> = &[("store", &format!("id:{store}"))];
-            pd.line(Level::Warn, "cluster.go:1896", "skip removing tombstone", fields)
-        }
-        E::StoreErased(store) => {
-            pd.info("cluster.go:1911", "delete store succeeded", &[("store-id", store)])
-        }
-        E::PdLeaderElected => {
-            pd.info("server.go:1776", "PD leader is ready to serve", &[("leader-name", &"pd")])
-        }
-        E::PdLeaderLost => {
-            let message = "no longer a leader because lease has expired, pd leader will step down";
-            pd.info("server.go:1800", message, &[])
-        }
-        E::DrStateSwitched { state, .. } => {
-            let message = format!("switched to {} state", state.name());
-            pd.info("replication_mode.go:243", message, &[("replicate-mode", &"dr-auto-sync")])
-        }
-        E::MaxReplicasSet(count) => {
-            let new = format!("{{\"max-replicas\":{count}}}");
-            pd.info("server.go:1083", "replication config is updated", &[("new", &new)])
         }
         E::OperatorCreated { region, name, steps } => {
             let operator = format!("\"{} (steps:[{}])\"", name.name(), steps.join(", "));
@@ -269,12 +379,73 @@ pub fn lines(event: &Event, knobs: &Knobs) -> Vec<LogLine> {
             let fields: Fields<'_> = &[("region-id", region), ("operator", &operator)];
             pd.info("operator_controller.go:712", message, fields)
         }
-        // A new leader of PD knows nothing of a recovery, and prints nothing.
+        _ => return Vec::new(),
+    };
+    vec![line]
+}
+
+/// PD's lines about the state of its store records.
+fn pd_store_lines(event: &Event) -> Vec<LogLine> {
+    let pd = Printer::new(event, LogFile::Pd);
+    let line = match &event.kind {
+        E::StoreStatusChanged { store, to, .. } => {
+            let (source, message) = match to {
+                StoreStatus::Tombstone => ("cluster.go:1602", "store has been Tombstone"),
+                StoreStatus::Offline => ("cluster.go:1545", "store has been offline"),
+                StoreStatus::Up | StoreStatus::Disconnected | StoreStatus::Down => {
+                    return Vec::new();
+                }
+            };
+            pd.line(Level::Warn, source, message, &[("store-id", store)])
+        }
+        E::StoreServing(store) => {
+            pd.info("cluster.go:1720", "store has changed to serving", &[("store-id", store)])
+        }
+        E::TombstoneKept(store) => {
+            let fields: Fields<'_> = &[("store", &format!("id:{store}"))];
+            pd.line(Level::Warn, "cluster.go:1896", "skip removing tombstone", fields)
+        }
+        E::StoreErased(store) => {
+            pd.info("cluster.go:1911", "delete store succeeded", &[("store-id", store)])
+        }
+        _ => return Vec::new(),
+    };
+    vec![line]
+}
+
+/// PD's lines about its own leadership, its replication settings, and unsafe recovery.
+fn pd_server_lines(event: &Event) -> Vec<LogLine> {
+    let pd = Printer::new(event, LogFile::Pd);
+    let line = match &event.kind {
+        E::PdLeaderElected => {
+            pd.info("server.go:1776", "PD leader is ready to serve", &[("leader-name", &"pd")])
+        }
+        E::PdLeaderLost => {
+            let message = "no longer a leader because lease has expired, pd leader will step down";
+            pd.info("server.go:1800", message, &[])
+        }
+        E::DrStateSwitched { state, .. } => {
+            let message = format!("switched to {} state", state.name());
+            pd.info("replication_mode.go:243", message, &[("replicate-mode", &"dr-auto-sync")])
+        }
+        E::MaxReplicasSet(count) => {
+            let new = format!("{{\"max-replicas\":{count}}}");
+            pd.info("server.go:1083", "replication config is updated", &[("new", &new)])
+        }
+        // A new PD leader knows nothing of an ongoing recovery, so it logs nothing.
         E::RecoveryStage { output: None, .. } => return Vec::new(),
         E::RecoveryStage { output: Some(output), .. } => {
             pd.info("unsafe_recovery_controller.go:547", stage_json(output).to_string(), &[])
         }
+        _ => return Vec::new(),
+    };
+    vec![line]
+}
 
+/// TiDB's lines about DDL jobs and the TiFlash replicas of tables.
+fn tidb_lines(event: &Event) -> Vec<LogLine> {
+    let tidb = Printer::new(event, LogFile::TiDb);
+    let line = match &event.kind {
         E::Commanded(Command::SetTiflashReplica { table, count }) => {
             let sql = format!("ALTER TABLE {table} SET TIFLASH REPLICA {count}");
             tidb.info("session.go:4544", "CRUCIAL OPERATION", &[("sql", &sql)])
@@ -291,7 +462,7 @@ pub fn lines(event: &Event, knobs: &Knobs) -> Vec<LogLine> {
         E::ReplicaRuleSet { table, count } => {
             let fields: Fields<'_> = &[("tableID", table), ("count", count)];
             return vec![
-                tidb.info("table.go:1355", "Set TiFlash replica pd rule", &fields[..1]),
+                tidb.info("table.go:1355", "Set TiFlash replica pd rule", &[("tableID", table)]),
                 tidb.info("info.go:1218", "ConfigureTiFlashPDForTable", fields),
             ];
         }
@@ -299,48 +470,25 @@ pub fn lines(event: &Event, knobs: &Knobs) -> Vec<LogLine> {
             let fields: Fields<'_> = &[("tableID", table), ("progress", &1)];
             tidb.info("ddl_tiflash_api.go:538", "Tiflash replica is available", fields)
         }
-        // Of an available table TiDB renews the progress without a word.
+        // Once a replica is available, TiDB updates its progress without logging.
         E::TableNotReady { available: true, .. } => return Vec::new(),
         E::TableNotReady { table, progress_bp, .. } => {
+            // From basis points to a fraction.
             let progress = *progress_bp as f64 / 10_000.0;
             let fields: Fields<'_> = &[("tableID", table), ("progress", &progress)];
             tidb.info("ddl_tiflash_api.go:525", "Tiflash replica is not available", fields)
         }
-
-        // The process is gone or suspended, or the real program prints nothing of it.
-        E::Commanded(_)
-        | E::TiupEnded { .. }
-        | E::StoreStopped(_)
-        | E::StorePaused(_)
-        | E::SplitBrain { .. }
-        | E::StoreResumed(_)
-        | E::DiskLost(_)
-        | E::EntriesLost { .. }
-        | E::StoreForgotten(_)
-        | E::StoreRegistered(_)
-        | E::StoreReplaced { .. }
-        | E::RegionCacheReset
-        | E::HeartbeatRefused { .. }
-        | E::PeerDown { .. }
-        | E::RepairBlocked { .. }
-        | E::RepairUnblocked(_)
-        | E::PlanSent { .. }
-        | E::StoreReported { .. }
-        | E::LearnerSkipped { .. }
-        | E::OrphanIgnored { .. }
-        | E::EmptyRegionCreated(_)
-        | E::ReplicaChangeHeld { .. }
-        | E::InvariantBroken(_) => return Vec::new(),
+        _ => return Vec::new(),
     };
     vec![line]
 }
 
-/// PD's answer to a store heartbeat as TiKV prints it. PD: `grpc_service.go:StoreHeartbeat`.
-fn heartbeat_error(store: StoreId, is_tombstone: bool, knobs: &Knobs) -> String {
+/// PD's refusal of a store heartbeat, as TiKV prints it. PD: `grpc_service.go:StoreHeartbeat`.
+fn heartbeat_error(store: StoreId, is_tombstone: bool, behaviors: &Knobs) -> String {
     if is_tombstone {
         return "StoreTombstone(\"store is tombstone\")".to_owned();
     }
-    match knobs.unknown_store_reply {
+    match behaviors.unknown_store_reply {
         UnknownStoreReply::GrpcError => format!(
             "Grpc(RpcFailure(RpcStatus {{ code: 2-UNKNOWN, message: \"store {store} not found\", \
              details: [] }}))"
@@ -351,7 +499,8 @@ fn heartbeat_error(store: StoreId, is_tombstone: bool, knobs: &Knobs) -> String 
     }
 }
 
-/// The last line of a store that PD refuses. TiKV: `components/server/src/server.rs:init_servers`.
+/// The fatal line of a TiKV that fails to start; `None` for errors that leave no line.
+/// TiKV: `components/server/src/server.rs:init_servers`.
 fn start_failure(tikv: Printer, error: &Refusal) -> Option<LogLine> {
     let (source, message) = match error {
         Refusal::StoreBuried(_) => {
@@ -371,7 +520,7 @@ fn start_failure(tikv: Printer, error: &Refusal) -> Option<LogLine> {
     Some(tikv.line(Level::Fatal, source, message, &[]))
 }
 
-/// Why a peer gives up to become force leader. TiKV: `fsm/peer.rs:check_force_leader`.
+/// TiKV's reason for abandoning a forced election. TiKV: `fsm/peer.rs:check_force_leader`.
 fn vote_fault(fault: VoteFault) -> String {
     match fault {
         VoteFault::NotCandidate => "unexpected role Follower".to_owned(),
@@ -382,7 +531,8 @@ fn vote_fault(fault: VoteFault) -> String {
     }
 }
 
-/// Changes of members as TiKV prints its own request. TiKV: `util.rs:new_change_peer_v2_request`.
+/// A membership change request in protobuf text format, as TiKV logs it. The format omits fields
+/// with default values. TiKV: `util.rs:new_change_peer_v2_request`.
 fn change_request(changes: &[PeerChange]) -> String {
     let changes: String = changes
         .iter()
@@ -405,7 +555,7 @@ fn change_request(changes: &[PeerChange]) -> String {
     format!("cmd_type: ChangePeerV2 change_peer_v2 {{ {changes}}}")
 }
 
-/// How PD tells what changed in the members. PD: `region.go:DiffRegionPeersInfo`.
+/// PD's description of the removed and added peers. PD: `region.go:DiffRegionPeersInfo`.
 fn members_diff(before: &Region, after: &Region) -> String {
     let removed = before.peers.iter().filter(|peer| !after.peers.contains(peer));
     let added = after.peers.iter().filter(|peer| !before.peers.contains(peer));

@@ -1,5 +1,5 @@
-//! What can be done to a part of the cluster. What there is to do, and when it makes sense, is the
-//! crate `commands`' to know; this says which part of a view is meant.
+//! The full context menu of each part of the cluster (an entity). The crate `commands` defines the
+//! menu items and when each is disabled; this module gives it the facts that it needs from a view.
 
 use commands::menu::{self, Facts, Menu, MenuContext, RegionFacts, StoreFacts, TableFacts};
 use sim::sorted::Order;
@@ -10,56 +10,60 @@ use crate::state::cluster_view::{ClusterView, Lane, Process, RegionRow, Standing
 use crate::state::entity::EntityRef;
 pub use menu::{Action, Care, Group};
 
-/// The most stores that a region's own menu offers a new peer on; the others are offered where
-/// the region and the store cross.
+/// The most stores on which a Region's menu offers a new peer. For other stores, the user opens the
+/// menu of the Region's cell on that store.
 const NEW_PEERS: usize = 6;
 
-/// What can be done to an entity in this world, by group; to the whole cluster where there is no
-/// entity. Nothing can be done to one that the world does not have.
+/// The menu items of `entity`, or of the whole cluster if it is `None`, sorted by group. Empty if
+/// the cluster has no such entity.
 pub fn actions(view: &ClusterView, entity: Option<EntityRef>, lang: Lang) -> Vec<Action> {
     let facts = facts(view);
     let ctx =
         MenuContext { cluster: &facts, store: None, region: None, neighbour: None, table: None };
-    let found = match entity {
+    let actions = match entity {
         None => Some(menu::actions(Menu::Cluster, &ctx, lang)),
         Some(EntityRef::Pd) => Some(menu::actions(Menu::Pd, &ctx, lang)),
-        Some(EntityRef::Store(store)) => {
-            let store = facts.stores.iter().find(|known| known.id == store);
-            store.map(|_| menu::actions(Menu::Store, &MenuContext { store, ..ctx }, lang))
+        Some(EntityRef::Store(id)) => {
+            let store = facts.stores.iter().find(|store| store.id == id);
+            store.is_some().then(|| menu::actions(Menu::Store, &MenuContext { store, ..ctx }, lang))
         }
-        Some(EntityRef::Table(table)) => {
-            let table = view.tables.iter().find(|row| row.id == table).map(table_facts);
-            table.map(|_| menu::actions(Menu::Table, &MenuContext { table, ..ctx }, lang))
+        Some(EntityRef::Table(id)) => {
+            let table = view.tables.iter().find(|table| table.id == id).map(table_facts);
+            table.is_some().then(|| menu::actions(Menu::Table, &MenuContext { table, ..ctx }, lang))
         }
         Some(EntityRef::Region(region)) => of_region(view, &ctx, region, lang),
         Some(EntityRef::Peer(region, store)) => of_peer(view, &ctx, region, store, lang),
     };
-    let mut found = found.unwrap_or_default();
-    found.order_by_key(|action| action.group);
-    found
+
+    let mut actions = actions.unwrap_or_default();
+    actions.order_by_key(|action| action.group);
+    actions
 }
 
-/// What can be done to an entity in any of these worlds: an action makes sense if it does in one,
-/// and there it is as that one has it.
+/// The menu items of `entity` in several compared clusters, merged. An item is enabled if it is
+/// enabled in any cluster, and then has the command of the first such cluster.
 pub fn actions_in(views: &[&ClusterView], entity: Option<EntityRef>, lang: Lang) -> Vec<Action> {
-    let mut all: Vec<Action> = Vec::new();
+    let mut merged: Vec<Action> = Vec::new();
     for view in views {
         for action in actions(view, entity, lang) {
-            // Worlds may differ in what a command names, such as a Region's other members.
-            let is_it =
-                |known: &&mut Action| (known.group, &known.label) == (action.group, &action.label);
-            match all.iter_mut().find(is_it) {
-                Some(known) if known.idle.is_some() => *known = action,
+            // Match items by label, because their commands may differ between clusters, for example
+            // in a Region's other members.
+            let existing = merged
+                .iter_mut()
+                .find(|other| other.group == action.group && other.label == action.label);
+            match existing {
+                Some(disabled) if disabled.idle.is_some() => *disabled = action,
                 Some(_) => {}
-                None => all.push(action),
+                None => merged.push(action),
             }
         }
     }
-    all.order_by_key(|action| action.group);
-    all
+    merged.order_by_key(|action| action.group);
+    merged
 }
 
-/// What an entity is called: `store 5`, `region 52894 · store 5`; the cluster where there is none.
+/// The name of `entity`, such as `store 5` or `Region 52894 · store 5`. `None` is the whole
+/// cluster.
 pub fn name_of(view: &ClusterView, entity: Option<EntityRef>, lang: Lang) -> String {
     match entity {
         None => lang.text("menu-cluster").to_owned(),
@@ -67,61 +71,72 @@ pub fn name_of(view: &ClusterView, entity: Option<EntityRef>, lang: Lang) -> Str
         Some(EntityRef::Store(store)) => format!("store {store}"),
         Some(EntityRef::Region(region)) => format!("Region {region}"),
         Some(EntityRef::Peer(region, store)) => format!("Region {region} · store {store}"),
-        Some(EntityRef::Table(table)) => match view.tables.iter().find(|row| row.id == table) {
-            Some(row) => row.name.to_string(),
-            None => format!("table {table}"),
+        Some(EntityRef::Table(id)) => match view.tables.iter().find(|table| table.id == id) {
+            Some(table) => table.name.to_string(),
+            None => format!("table {id}"),
         },
     }
 }
 
+/// The menu items of a Region: its own, those for its neighbors, and those for its replicas. `None`
+/// if the cluster has no such Region.
 fn of_region(
     view: &ClusterView,
     ctx: &MenuContext<'_>,
     region: RegionId,
     lang: Lang,
 ) -> Option<Vec<Action>> {
-    let at = view.matrix.rows.iter().position(|row| row.region == region)?;
-    let row = &view.matrix.rows[at];
+    let rows = &view.matrix.rows;
+    let index = rows.iter().position(|row| row.region == region)?;
+    let row = &rows[index];
     let facts = region_facts(view, row);
     let ctx = MenuContext { region: Some(&facts), ..*ctx };
-    let mut found = menu::actions(Menu::Region, &ctx, lang);
-    let beside = [at.checked_sub(1), Some(at + 1)].into_iter().flatten();
-    for next in beside.filter_map(|at| view.matrix.rows.get(at)) {
-        if next.table == row.table {
-            let ctx = MenuContext { neighbour: Some(next.region), ..ctx };
-            found.extend(menu::actions(Menu::Neighbour, &ctx, lang));
+    let mut actions = menu::actions(Menu::Region, &ctx, lang);
+
+    // Add the items for the adjacent Regions of the same table.
+    let previous = index.checked_sub(1).and_then(|previous| rows.get(previous));
+    for neighbor in [previous, rows.get(index + 1)].into_iter().flatten() {
+        if neighbor.table == row.table {
+            let ctx = MenuContext { neighbour: Some(neighbor.region), ..ctx };
+            actions.extend(menu::actions(Menu::Neighbour, &ctx, lang));
         }
     }
-    let mut new_peers = 0;
+
+    // Add the items for each store with a peer, and for the first few stores without one.
+    let mut stores_without_peer = 0;
     for store in &ctx.cluster.stores {
         let has_peer = facts.peers.iter().any(|peer| peer.store == store.id);
-        new_peers += usize::from(!has_peer);
-        if has_peer || new_peers <= NEW_PEERS {
-            let actions =
+        if !has_peer {
+            stores_without_peer += 1;
+        }
+        if has_peer || stores_without_peer <= NEW_PEERS {
+            let replica_actions =
                 menu::actions(Menu::Replica, &MenuContext { store: Some(store), ..ctx }, lang);
-            // What makes no sense here is offered, with its reason, where the two cross.
-            found.extend(actions.into_iter().filter(|action| action.idle.is_none()));
+            // Disabled items appear, with their reason, only in the menu of the store's cell.
+            actions.extend(replica_actions.into_iter().filter(|action| action.idle.is_none()));
         }
     }
-    Some(found)
+    Some(actions)
 }
 
+/// The menu items of a Region's cell on a store. `None` if the cluster lacks either of them.
 fn of_peer(
     view: &ClusterView,
     ctx: &MenuContext<'_>,
-    region: RegionId,
-    store: StoreId,
+    region_id: RegionId,
+    store_id: StoreId,
     lang: Lang,
 ) -> Option<Vec<Action>> {
-    let region = region_facts(view, view.matrix.row(region)?);
-    let store = Some(ctx.cluster.stores.iter().find(|known| known.id == store)?);
-    let ctx = MenuContext { region: Some(&region), store, ..*ctx };
-    let mut found = menu::actions(Menu::Replica, &ctx, lang);
-    found.extend(menu::actions(Menu::Peer, &ctx, lang));
-    Some(found)
+    let region = region_facts(view, view.matrix.row(region_id)?);
+    let store = ctx.cluster.stores.iter().find(|store| store.id == store_id)?;
+    let ctx = MenuContext { region: Some(&region), store: Some(store), ..*ctx };
+
+    let mut actions = menu::actions(Menu::Replica, &ctx, lang);
+    actions.extend(menu::actions(Menu::Peer, &ctx, lang));
+    Some(actions)
 }
 
-/// What menus have to know of the cluster.
+/// The facts about the whole cluster that menus need.
 pub(crate) fn facts(view: &ClusterView) -> Facts<'_> {
     Facts {
         stores: view.matrix.lanes.iter().map(store_facts).collect(),
@@ -130,14 +145,14 @@ pub(crate) fn facts(view: &ClusterView) -> Facts<'_> {
     }
 }
 
-fn store_facts(lane: &Lane) -> StoreFacts<'_> {
+fn store_facts(store: &Lane) -> StoreFacts<'_> {
     StoreFacts {
-        id: lane.store,
-        engine: lane.engine,
-        zone: &lane.zone,
-        address: &lane.address,
-        is_running: lane.process == Process::Running,
-        status: match lane.standing {
+        id: store.store,
+        engine: store.engine,
+        zone: &store.zone,
+        address: &store.address,
+        is_running: store.process == Process::Running,
+        status: match store.standing {
             Standing::Known(status) => Some(status),
             Standing::Unknown => None,
         },

@@ -1,5 +1,5 @@
-//! Forms for building a cluster: what each asks for, what it offers to begin with, and the command
-//! that it makes. A form does nothing that cannot be typed.
+//! The forms for building a cluster: their fields, their initial values, and the command that each
+//! one produces. A form only produces commands that could also be typed in a console.
 
 use commands::words::{Words, table_name};
 use commands::{ParseError, Request};
@@ -13,37 +13,39 @@ use crate::state::cluster_view::ClusterView;
 
 #[derive(Debug)]
 pub struct Form {
-    /// Its name in the page.
+    /// The form's ID in the page.
     pub id: &'static str,
-    /// The key of what it does.
+    /// The text key of the form's title.
     title: &'static str,
     pub fields: &'static [Field],
+    /// Builds the command from the entered values, which it reads by their index in `fields`.
     make: fn(&Given<'_>) -> Result<Command, ParseError>,
 }
 
 #[derive(Debug)]
 pub struct Field {
-    /// Its name in the page.
+    /// The field's ID in the page.
     pub id: &'static str,
-    /// The key of its name.
+    /// The text key of the field's label.
     label: &'static str,
     pub kind: Kind,
 }
 
+/// The kind of value that a field takes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// The id of a store that does not exist yet.
+    /// The ID of a store that does not exist yet.
     NewStore,
     OneOf(&'static [&'static str]),
-    /// A zone; none need be given.
+    /// A zone. It may be left empty.
     Zone,
-    /// Where a new store listens; one is found where none is given.
+    /// The address of a new store. If it is left empty, a free one is chosen.
     Address,
     Region,
     Table,
     /// The name of a table that does not exist yet.
     NewTable,
-    /// A number, and which it is at first.
+    /// A number, with its initial value.
     Number(&'static str),
 }
 
@@ -62,13 +64,13 @@ pub const FORMS: &[Form] = &[
             field("zone", "field-zone", Kind::Zone),
             field("address", "field-address", Kind::Address),
         ],
-        make: |given| {
-            let id = given.read(0, Words::store)?;
-            let engine = if given.text(1) == TIFLASH { Engine::TiFlash } else { Engine::TiKv };
-            let zone = given.optional(2, "expect-zone")?;
+        make: |input| {
+            let id = input.read(0, Words::store)?;
+            let engine = if input.text(1) == TIFLASH { Engine::TiFlash } else { Engine::TiKv };
+            let zone = input.optional(2, "expect-zone")?;
             let labels = zone.map(|zone| ("zone".to_owned(), zone)).into_iter().collect();
-            let address = given.optional(3, "expect-address")?;
-            let address = address.unwrap_or_else(|| facts(given.view).new_address(engine));
+            let address = input.optional(3, "expect-address")?;
+            let address = address.unwrap_or_else(|| facts(input.view).new_address(engine));
             Ok(Command::AddStores(vec![StoreMeta { id, engine, address, labels }]))
         },
     },
@@ -76,8 +78,8 @@ pub const FORMS: &[Form] = &[
         id: "table",
         title: "build-table",
         fields: &[field("name", "field-name", Kind::NewTable)],
-        make: |given| {
-            Ok(TableCommand::Create { table: given.table(0)?, if_not_exists: false }.into())
+        make: |input| {
+            Ok(TableCommand::Create { table: input.table(0)?, if_not_exists: false }.into())
         },
     },
     Form {
@@ -87,9 +89,9 @@ pub const FORMS: &[Form] = &[
             field("region", "field-region", Kind::Region),
             field("policy", "field-policy", Kind::OneOf(&["scan", "approximate"])),
         ],
-        make: |given| {
-            let region = given.read(0, Words::region)?;
-            let policy = match given.text(1) {
+        make: |input| {
+            let region = input.read(0, Words::region)?;
+            let policy = match input.text(1) {
                 "approximate" => SplitPolicy::Approximate,
                 _ => SplitPolicy::Scan,
             };
@@ -103,8 +105,8 @@ pub const FORMS: &[Form] = &[
             field("table", "field-table", Kind::Table),
             field("count", "field-replica-count", Kind::Number("1")),
         ],
-        make: |given| {
-            Ok(Command::SetTiflashReplica { table: given.table(0)?, count: given.number(1)? })
+        make: |input| {
+            Ok(Command::SetTiflashReplica { table: input.table(0)?, count: input.number(1)? })
         },
     },
     Form {
@@ -115,21 +117,22 @@ pub const FORMS: &[Form] = &[
             field("rows", "field-rows", Kind::Number("10000")),
             field("regions", "field-region-count", Kind::Number("4")),
         ],
-        make: |given| {
-            let (upper, regions) = (given.number(1)?.cast_signed(), given.number(2)?);
+        make: |input| {
+            let upper = input.number(1)?.cast_signed();
+            let regions = input.number(2)?;
             let at = SplitPoints::Between { lower: 0, upper, regions };
-            Ok(TableCommand::Split { table: given.table(0)?, at }.into())
+            Ok(TableCommand::Split { table: input.table(0)?, at }.into())
         },
     },
     Form {
         id: "drop",
         title: "build-drop",
         fields: &[field("table", "field-table", Kind::Table)],
-        make: |given| Ok(TableCommand::Drop { table: given.table(0)?, if_exists: false }.into()),
+        make: |input| Ok(TableCommand::Drop { table: input.table(0)?, if_exists: false }.into()),
     },
 ];
 
-/// What is given in the fields of a form.
+/// The values that the user has entered in a form. Methods take the index of a field.
 struct Given<'a> {
     values: &'a [String],
     view: &'a ClusterView,
@@ -140,15 +143,17 @@ impl<'a> Given<'a> {
         self.values.get(field).map_or("", |value| value.trim())
     }
 
-    /// Reads the whole value of a field, as a console reads a part of its line.
+    /// Parses a field's whole value with `parse`, as a console parses a part of its line.
     fn read<T>(
         &self,
         field: usize,
-        read: impl FnOnce(&mut Words<'a>) -> Result<T, ParseError>,
+        parse: impl FnOnce(&mut Words<'a>) -> Result<T, ParseError>,
     ) -> Result<T, ParseError> {
-        Words::check(1, self.text(field))?;
-        let mut words = Words::of(1, self.text(field));
-        let value = read(&mut words)?;
+        // The parser wants a line number for its errors, and a field has only one line.
+        const LINE: usize = 1;
+        Words::check(LINE, self.text(field))?;
+        let mut words = Words::of(LINE, self.text(field));
+        let value = parse(&mut words)?;
         words.finish()?;
         Ok(value)
     }
@@ -161,11 +166,16 @@ impl<'a> Given<'a> {
         self.read(field, |words| table_name(words.word("expect-table")?))
     }
 
-    /// A word, or nothing where the field is empty.
-    fn optional(&self, field: usize, what: &'static str) -> Result<Option<String>, ParseError> {
+    /// The single word in a field, or `None` if the field is empty. `expected_key` is the text key
+    /// that an error uses to say what was expected.
+    fn optional(
+        &self,
+        field: usize,
+        expected_key: &'static str,
+    ) -> Result<Option<String>, ParseError> {
         match self.text(field) {
             "" => Ok(None),
-            _ => self.read(field, |words| Ok(Some(words.word(what)?.text.to_owned()))),
+            _ => self.read(field, |words| Ok(Some(words.word(expected_key)?.text.to_owned()))),
         }
     }
 }
@@ -179,15 +189,15 @@ impl Form {
         lang.text(self.title)
     }
 
-    /// The values that it begins with in a cluster.
+    /// The initial value of each field, chosen to fit the cluster.
     pub fn values(&self, view: &ClusterView) -> Vec<String> {
         self.fields.iter().map(|field| field.first(view)).collect()
     }
 
-    /// The command that `values` make in a cluster.
+    /// The command for the entered `values`, which are in the order of the fields.
     ///
     /// # Errors
-    /// What is wrong with a value.
+    /// If a value cannot be parsed.
     pub fn request(&self, values: &[String], view: &ClusterView) -> Result<Request, ParseError> {
         (self.make)(&Given { values, view }).map(Request::Command)
     }
@@ -198,15 +208,19 @@ impl Field {
         lang.text(self.label)
     }
 
-    /// What can be chosen in a cluster, each with what stands beside it; nothing where anything can
-    /// be given.
+    /// The values that the user can choose from, each with a remark to show beside it. Empty if the
+    /// field takes free text.
     pub fn choices(&self, view: &ClusterView) -> Vec<(String, String)> {
         match self.kind {
-            Kind::OneOf(words) => words.iter().map(|w| ((*w).to_owned(), String::new())).collect(),
+            Kind::OneOf(words) => {
+                words.iter().map(|word| ((*word).to_owned(), String::new())).collect()
+            }
             Kind::Region => {
-                let rows = view.matrix.rows.iter();
-                let of = |table: Option<&str>| table.unwrap_or_default().to_owned();
-                rows.map(|row| (row.region.to_string(), of(row.table.as_deref()))).collect()
+                let with_table = view.matrix.rows.iter().map(|row| {
+                    let table = row.table.as_deref().unwrap_or_default();
+                    (row.region.to_string(), table.to_owned())
+                });
+                with_table.collect()
             }
             Kind::Table => {
                 view.tables.iter().map(|table| (table.name.to_string(), String::new())).collect()
@@ -217,13 +231,16 @@ impl Field {
         }
     }
 
+    /// The value with which the field starts: an unused ID or name, or the first choice.
     fn first(&self, view: &ClusterView) -> String {
         match self.kind {
             Kind::NewStore => facts(view).new_store().to_string(),
-            Kind::Zone => view.matrix.lanes.first().map_or(String::new(), |l| l.zone.clone()),
+            Kind::Zone => {
+                view.matrix.lanes.first().map_or(String::new(), |store| store.zone.clone())
+            }
             Kind::Address => String::new(),
             Kind::NewTable => facts(view).new_table(),
-            Kind::Number(first) => first.to_owned(),
+            Kind::Number(initial) => initial.to_owned(),
             Kind::OneOf(_) | Kind::Region | Kind::Table => {
                 self.choices(view).into_iter().next().map_or(String::new(), |(value, _)| value)
             }

@@ -1,4 +1,6 @@
-//! What users can do to a cluster: actions on its parts, and the forms that build one.
+//! The controls with which a user changes a cluster: the full context menus ([`actions`]), the
+//! forms that add stores and tables ([`build`]), and the submenu that picks a zone ([`zones`]).
+//! Each only builds a request, which the caller runs.
 
 pub mod actions;
 pub mod build;

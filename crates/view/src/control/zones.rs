@@ -1,5 +1,5 @@
-//! The choice of a zone for a command that names one. Menus make such commands with an example,
-//! which must not run before the user has chosen.
+//! Lets the user choose the zone for a menu command that names one. Menus build such commands with
+//! an example zone, so they must not run before the user has chosen.
 
 use commands::Request;
 use sim::policy::PolicyOption;
@@ -14,28 +14,37 @@ pub fn names_zone(request: &Request) -> bool {
     in_zone(request, "").is_some()
 }
 
-/// The request once for each zone of the cluster, and for a new one. `None` if it names no zone.
+/// A copy of `request` for each zone of the cluster, and one for a new zone. `None` if the request
+/// names no zone.
 pub fn choices(view: &ClusterView, request: &Request, lang: Lang) -> Option<Vec<Choice>> {
     let kind = Kind::of(request)?;
-    let choice = |zone: &str, label: String| {
+    let action_for = |zone: &str, label: String| {
         Some(Choice { label, kind, requests: vec![in_zone(request, zone)?], only: None })
     };
     let zones = view.matrix.zones().into_iter().map(|(zone, _)| zone);
-    let zones = Vec::from_iter(zones.filter(|zone| !zone.is_empty()));
-    let new = new_zone(&zones);
-    let known = zones.iter().map(|zone| choice(zone, text!(lang, "zone-known", zone)));
-    known.chain([choice(&new, text!(lang, "zone-new", zone = new))]).collect()
+    let zones: Vec<_> = zones.filter(|zone| !zone.is_empty()).collect();
+
+    let mut actions = Vec::new();
+    for zone in &zones {
+        actions.push(action_for(zone, text!(lang, "zone-known", zone))?);
+    }
+    let unused_name = new_zone(&zones);
+    actions.push(action_for(&unused_name, text!(lang, "zone-new", zone = unused_name))?);
+    Some(actions)
 }
 
 /// A name that no zone has, in the style of the last one: `dc3` after `dc2`.
 fn new_zone(zones: &[&str]) -> String {
-    let numbered = zones.last().filter(|zone| zone.ends_with(|c: char| c.is_ascii_digit()));
-    let stem = numbered.map_or("zone-", |zone| zone.trim_end_matches(|c: char| c.is_ascii_digit()));
+    let is_digit = |c: char| c.is_ascii_digit();
+    let stem = match zones.last() {
+        Some(last) if last.ends_with(is_digit) => last.trim_end_matches(is_digit),
+        _ => "zone-",
+    };
     let mut names = (zones.len() + 1..).map(|number| format!("{stem}{number}"));
     names.find(|name| !zones.contains(&name.as_str())).expect("there are more numbers than zones")
 }
 
-/// The same request for another zone, if it names one.
+/// A copy of `request` with its zone replaced by `zone`. `None` if the request names no zone.
 fn in_zone(request: &Request, zone: &str) -> Option<Request> {
     let Request::Command(mut command) = request.clone() else { return None };
     match &mut command {
@@ -45,14 +54,15 @@ fn in_zone(request: &Request, zone: &str) -> Option<Request> {
             }
         }
         Command::Pd(PdCommand::SetStoreLabels { change: LabelChange::Merge(labels), .. }) => {
-            labels.iter_mut().find(|(key, _)| key == "zone")?.1 = zone.to_owned();
+            let (_, value) = labels.iter_mut().find(|(key, _)| key == "zone")?;
+            *value = zone.to_owned();
         }
         Command::Table(
             TableCommand::CreatePolicy { policy, .. } | TableCommand::AlterPolicy { policy, .. },
         ) => {
             let mut options = policy.options.iter_mut();
-            options.find(|(option, _)| *option == PolicyOption::Constraints)?.1 =
-                format!("[+zone={zone}]");
+            let (_, value) = options.find(|(option, _)| *option == PolicyOption::Constraints)?;
+            *value = format!("[+zone={zone}]");
         }
         _ => return None,
     }

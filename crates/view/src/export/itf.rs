@@ -3,7 +3,7 @@
 
 use serde_json::{Value, json};
 
-use crate::state::cluster_view::{Cell, ClusterView, Disk, Process, RegionRow, TableRow};
+use crate::state::cluster_view::{Cell, ClusterView, Disk, Lane, Process, RegionRow, TableRow};
 
 use super::plain;
 
@@ -11,7 +11,7 @@ use super::plain;
 const VARS: [&str; 7] =
     ["at_ms", "stores", "regions", "tables", "recovery_stage", "failed_resolves", "dead_peers"];
 
-/// The trace of one world's views in order; `source` names the scenario.
+/// The ITF trace of one cluster, with a state for each of its `views`. `source` names the scenario.
 pub fn itf<'a>(source: &str, views: impl Iterator<Item = &'a ClusterView>) -> String {
     let meta = json!({
         "format": "ITF",
@@ -20,7 +20,7 @@ pub fn itf<'a>(source: &str, views: impl Iterator<Item = &'a ClusterView>) -> St
         "description": "Recorded by RegionScope",
     });
     let vars = json!(VARS);
-    // A state a line: traces are long, and are compared by people.
+    // Write one state per line, so that people can compare long traces.
     let mut out = format!("{{\"#meta\":{meta},\n\"vars\":{vars},\n\"states\":[");
     for (index, view) in views.enumerate() {
         out.push_str(if index == 0 { "\n" } else { ",\n" });
@@ -30,24 +30,11 @@ pub fn itf<'a>(source: &str, views: impl Iterator<Item = &'a ClusterView>) -> St
     out
 }
 
+/// The ITF state for a view, with a value for each of `VARS`. `index` is its position in the trace.
 fn state(index: u64, view: &ClusterView) -> Value {
-    let lanes = view.matrix.lanes.iter();
-    let stores = lanes.map(|lane| {
-        let process = match lane.process {
-            Process::Running => "running",
-            Process::Stopped => "stopped",
-        };
-        let store = json!({
-            "engine": lane.engine.name(),
-            "zone": plain(&lane.zone),
-            "address": plain(&lane.address),
-            "process": process,
-            "pd": lane.standing.name(),
-        });
-        (number(lane.store.0), store)
-    });
+    let stores = view.matrix.lanes.iter().map(|store| (number(store.store.0), store_record(store)));
     let regions = view.matrix.rows.iter().map(|row| (number(row.region.0), region(view, row)));
-    let tables = view.tables.iter().map(|t| (json!(plain(&t.name)), table(t)));
+    let tables = view.tables.iter().map(|row| (json!(plain(&row.name)), table(row)));
     json!({
         "#meta": {"index": index},
         VARS[0]: number(view.at.0),
@@ -60,26 +47,48 @@ fn state(index: u64, view: &ClusterView) -> Value {
     })
 }
 
+fn store_record(store: &Lane) -> Value {
+    let process = match store.process {
+        Process::Running => "running",
+        Process::Stopped => "stopped",
+    };
+    json!({
+        "engine": store.engine.name(),
+        "zone": plain(&store.zone),
+        "address": plain(&store.address),
+        "process": process,
+        "pd": store.standing.name(),
+    })
+}
+
+/// The ITF record of a Region: its leader, its epoch, its members by store, and the stores that
+/// have a peer of it on disk.
 fn region(view: &ClusterView, row: &RegionRow) -> Value {
-    let at = |lane: usize| number(view.matrix.lanes[lane].store.0);
-    let members = row.cells.iter().enumerate().filter_map(|(lane, cell)| {
-        let peer = cell.member?;
-        let member = json!({
-            "peer": number(peer.id.0),
-            "role": format!("{:?}", peer.role),
-            "condition": format!("{:?}", cell.condition),
-        });
-        Some((at(lane), member))
-    });
-    let held = row.cells.iter().enumerate().filter(|(_, cell)| is_held(cell));
+    let mut members = Vec::new();
+    let mut held_by = Vec::new();
+    for (store, cell) in view.matrix.lanes.iter().zip(row.cells.iter()) {
+        if let Some(peer) = cell.member {
+            // The names of the variants are part of the format.
+            let member = json!({
+                "peer": number(peer.id.0),
+                "role": format!("{:?}", peer.role),
+                "condition": format!("{:?}", cell.condition),
+            });
+            members.push((number(store.store.0), member));
+        }
+        if is_held(cell) {
+            held_by.push(number(store.store.0));
+        }
+    }
+
     let leader = row.leader.map(|store| number(store.0));
     json!({
-        // A set of one or none: ITF knows no absence.
+        // ITF has no null, so the leader is a set with one element or none.
         "leader": {"#set": leader.as_slice()},
         "version": number(row.epoch.version),
         "conf_ver": number(row.epoch.conf_ver),
-        "members": map(members),
-        "held_by": {"#set": Value::from_iter(held.map(|(lane, _)| at(lane)))},
+        "members": map(members.into_iter()),
+        "held_by": {"#set": held_by},
     })
 }
 
@@ -98,11 +107,12 @@ fn table(table: &TableRow) -> Value {
     })
 }
 
+/// Encodes key-value pairs as an ITF map.
 fn map(pairs: impl Iterator<Item = (Value, Value)>) -> Value {
     json!({"#map": Vec::from_iter(pairs)})
 }
 
-/// ITF allows no JSON number in a state, however small.
+/// Encodes an integer. ITF allows no JSON number in a state, however small.
 fn number(number: u64) -> Value {
     json!({"#bigint": number.to_string()})
 }

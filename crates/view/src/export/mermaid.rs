@@ -5,55 +5,81 @@ use sim::sorted::Order;
 use sim::{Event, Millis};
 use text::text;
 
-use super::participants::{Leaders, Participant};
-use super::plain;
+use super::participants::{Interaction, Leaders, Participant};
+use super::sanitize_sentence;
 use crate::Lang;
 use crate::words::clock::Elapsed;
 use crate::words::narration::{Importance, Names, describe, significance};
 
-/// The most lines of a diagram: Mermaid does not draw many more.
+/// The most events in a diagram. Mermaid cannot draw many more.
 const MOST: usize = 150;
 
-/// The text of what happened from `from` to `to`.
+/// The Mermaid source of a diagram of the notable events between the times `from` and `to`.
 pub fn mermaid(events: &[Event], from: Millis, to: Millis, names: &Names, lang: Lang) -> String {
     let mut leaders = Leaders::default();
     let mut participants: Vec<Participant> = Vec::new();
     let mut lines = String::new();
-    let (mut count, mut last) = (0, String::new());
+    let mut event_count: usize = 0;
+    let mut previous_text = String::new();
+
     for event in events.iter().take_while(|event| event.at <= to) {
+        // This tracks the leaders, so it must also see the events that are not drawn.
         let interaction = leaders.interaction(event);
         if event.at < from || !is_drawn(event) {
             continue;
         }
         let text = format!("{} {}", Elapsed(event.at), describe(event, names, lang).text);
-        if text == last {
+        if text == previous_text {
             continue;
         }
-        count += 1;
-        if MOST < count {
+        // Events beyond the limit are only counted, for the closing note.
+        event_count += 1;
+        if event_count > MOST {
             continue;
         }
+
         for participant in [Some(interaction.from), interaction.to].into_iter().flatten() {
             if !participants.contains(&participant) {
                 participants.push(participant);
             }
         }
-        let (from, text_in) = (id(interaction.from), escaped(&text));
-        lines.push_str(&match (interaction.to, interaction.failed) {
-            (None, _) => format!("    Note over {from}: {text_in}\n"),
-            (Some(to), false) => format!("    {from}->>{}: {text_in}\n", id(to)),
-            (Some(to), true) => format!("    {from}-x{}: {text_in}\n", id(to)),
-        });
-        last = text;
+        lines.push_str(&event_line(interaction, &text));
+        previous_text = text;
     }
-    let mut out = String::from("sequenceDiagram\n");
+
     participants.order();
-    for participant in &participants {
+    assemble_diagram(&participants, &lines, event_count.saturating_sub(MOST), lang)
+}
+
+/// The diagram's line for one event: an arrow for a message, an arrow that ends in a cross for a
+/// failed one, and otherwise a note over the only participant.
+fn event_line(interaction: Interaction, text: &str) -> String {
+    let from = id(interaction.from);
+    let text = escaped(text);
+    match interaction.to {
+        None => format!("    Note over {from}: {text}\n"),
+        Some(to) if interaction.failed => format!("    {from}-x{}: {text}\n", id(to)),
+        Some(to) => format!("    {from}->>{}: {text}\n", id(to)),
+    }
+}
+
+/// Puts the declarations of the participants before the events' `lines`, and after them a note on
+/// how many events were `omitted`.
+fn assemble_diagram(
+    participants: &[Participant],
+    lines: &str,
+    omitted: usize,
+    lang: Lang,
+) -> String {
+    let mut out = String::from("sequenceDiagram\n");
+    for participant in participants {
         out.push_str(&format!("    participant {} as {participant}\n", id(*participant)));
     }
-    out.push_str(&lines);
-    if let (Some(left), Some(first)) = (count.checked_sub(MOST + 1), participants.first()) {
-        let note = text!(lang, "diagram-more", count = left + 1);
+    out.push_str(lines);
+    if omitted > 0
+        && let Some(first) = participants.first()
+    {
+        let note = text!(lang, "diagram-more", count = omitted);
         out.push_str(&format!("    Note over {}: {note}\n", id(*first)));
     }
     out
@@ -65,10 +91,10 @@ pub fn last_drawn(events: &[Event]) -> Option<Millis> {
 }
 
 fn is_drawn(event: &Event) -> bool {
-    Importance::Notable <= significance(&event.kind).importance
+    significance(&event.kind).importance >= Importance::Notable
 }
 
-/// A participant's name within the text.
+/// The identifier by which the diagram's source refers to a participant.
 fn id(participant: Participant) -> String {
     match participant {
         Participant::Operator => "operator".to_owned(),
@@ -78,10 +104,11 @@ fn id(participant: Participant) -> String {
     }
 }
 
-/// A text with what means something to Mermaid, or to the page that draws it, as entities.
+/// Puts `text` on one line, and writes the characters that are special to Mermaid or to HTML as
+/// Mermaid's entity codes, such as `#35;`.
 fn escaped(text: &str) -> String {
     let mut out = String::new();
-    for c in plain_line(text).chars() {
+    for c in sanitize_sentence(text).chars() {
         match c {
             '#' | ';' | '<' | '>' | '"' | '&' | '%' | '`' | '{' | '}' => {
                 out.push_str(&format!("#{};", u32::from(c)));
@@ -90,9 +117,4 @@ fn escaped(text: &str) -> String {
         }
     }
     out
-}
-
-/// A sentence on one line; longer than a name may be.
-fn plain_line(text: &str) -> String {
-    text.split_whitespace().map(plain).collect::<Vec<_>>().join(" ")
 }

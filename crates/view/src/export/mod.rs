@@ -1,8 +1,8 @@
-//! A run in the formats of other tools: a Mermaid sequence diagram, an ITF trace and a log
-//! for ShiViz.
+//! Exports a run in the formats of other tools: a Mermaid sequence diagram, an ITF trace, a log for
+//! ShiViz, and a JSON summary. Each format has its own module.
 //!
-//! Names that users choose (zones, tables, addresses) are escaped for each format, and characters
-//! without a shape are left out, so that no name can change the file.
+//! Names that users choose (zones, tables, addresses) are escaped for each format, and invisible
+//! characters are removed, so that no name can change the structure of the file.
 
 #![warn(clippy::wildcard_enum_match_arm, reason = "other programs read these formats")]
 
@@ -13,28 +13,38 @@ pub mod mermaid;
 pub mod participants;
 pub mod shiviz;
 
-/// Longer names are cut, in characters.
+/// The most characters of a name that are exported.
 const LONGEST_NAME: usize = 120;
 
-/// A name on one line, without invisible characters and those that change the direction of text,
-/// cut if it is too long.
+/// Makes a name safe to export: puts it on one line, removes invisible characters, and truncates it
+/// with `…` if it is too long.
 pub fn plain(name: &str) -> String {
-    let is_shaped = |c: &char| {
-        let turns = matches!(c, '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}');
-        let hides = matches!(c, '\u{2060}'..='\u{206f}' | '\u{feff}' | '\u{fff9}'..='\u{fffb}');
-        !(c.is_control() || turns || hides || matches!(c, '\u{61c}' | '\u{180e}'))
-    };
-    let mut plain: String = name
+    let mut sanitized: String = name
         .chars()
         .map(|c| if c == '\n' || c == '\t' { ' ' } else { c })
-        .filter(is_shaped)
+        .filter(|c| !is_invisible(*c))
+        // One character more than the limit shows whether the name is too long.
         .take(LONGEST_NAME + 1)
         .collect();
-    if let Some((end, _)) = plain.char_indices().nth(LONGEST_NAME) {
-        plain.truncate(end);
-        plain.push('…');
+    if let Some((end, _)) = sanitized.char_indices().nth(LONGEST_NAME) {
+        sanitized.truncate(end);
+        sanitized.push('…');
     }
-    plain
+    sanitized
+}
+
+/// Whether a character has no visible shape, or changes the direction or the lines of the text.
+fn is_invisible(c: char) -> bool {
+    let is_zero_width_or_directional =
+        matches!(c, '\u{61c}' | '\u{180e}' | '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}');
+    let is_format_control =
+        matches!(c, '\u{2060}'..='\u{206f}' | '\u{feff}' | '\u{fff9}'..='\u{fffb}');
+    c.is_control() || is_zero_width_or_directional || is_format_control
+}
+
+/// Sanitizes a sentence word by word, so that the length limit of names does not truncate it.
+fn sanitize_sentence(text: &str) -> String {
+    text.split_whitespace().map(plain).collect::<Vec<_>>().join(" ")
 }
 
 #[cfg(test)]

@@ -1,4 +1,5 @@
-//! Who takes part in an event: the participants of a sequence diagram, the hosts of a log.
+//! Attributes each event to the nodes that take part in it. They are the participants of a Mermaid
+//! sequence diagram, and the hosts of a ShiViz log.
 
 use sim::sorted::SortedMap;
 use std::fmt;
@@ -26,22 +27,26 @@ impl fmt::Display for Participant {
     }
 }
 
-/// Who takes part in an event.
+/// The participants of one event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Interaction {
+    /// The participant that acts, or sends the message.
     pub from: Participant,
-    /// Who receives the message, if there is one.
+    /// The receiver, if the event is a message.
     pub to: Option<Participant>,
     /// Whether the message or the request failed.
     pub failed: bool,
 }
 
-/// The store that leads each region, as far as the events so far say.
+/// Tracks each Region's leader while events are read, because some events name only the Region.
 #[derive(Clone, Debug, Default)]
-pub struct Leaders(SortedMap<RegionId, StoreId>);
+pub struct Leaders {
+    by_region: SortedMap<RegionId, StoreId>,
+}
 
 impl Leaders {
-    /// Who takes part in the event. Events have to be given in order.
+    /// The participants of an event. Call this for all events in order, to keep the leaders
+    /// current.
     pub fn interaction(&mut self, event: &Event) -> Interaction {
         use Participant::{Operator, Pd, Store, TiDb};
         let alone = |from| Interaction { from, to: None, failed: false };
@@ -70,7 +75,7 @@ impl Leaders {
 
             E::BecameLeader { region, peer: Peer { store, .. }, .. }
             | E::ForceLeaderEntered { region, store, .. } => {
-                self.0.insert(*region, *store);
+                self.by_region.insert(*region, *store);
                 alone(Store(*store))
             }
             E::StoreStarted(store)
@@ -137,8 +142,8 @@ impl Leaders {
         }
     }
 
-    /// The leader acts for its region. PD, where no leader is known.
+    /// The participant that acts for a Region: its leader, or PD if no leader is known.
     fn leader(&self, region: RegionId) -> Participant {
-        self.0.get(&region).map_or(Participant::Pd, |store| Participant::Store(*store))
+        self.by_region.get(&region).map_or(Participant::Pd, |store| Participant::Store(*store))
     }
 }

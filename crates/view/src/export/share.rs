@@ -1,16 +1,17 @@
-//! How long a link may be.
+//! The length limit for a link that shares a run.
 
 use text::text;
 
 use crate::Lang;
 
-/// Links that are longer than this are cut by some mail and chat programs, in characters.
+/// Some mail and chat programs truncate links that have more characters than this.
 pub const LINK_LIMIT: usize = 2_000;
 
-/// How long a link is, and what to do if that is too long.
+/// Tells the user a link's length, and what to do if the link is too long.
 pub fn link_length(characters: usize, lang: Lang) -> String {
-    match LINK_LIMIT < characters {
-        true => text!(lang, "share-link-too-long", characters, limit = LINK_LIMIT),
-        false => text!(lang, "share-link-length", characters),
+    if characters > LINK_LIMIT {
+        text!(lang, "share-link-too-long", characters, limit = LINK_LIMIT)
+    } else {
+        text!(lang, "share-link-length", characters)
     }
 }

@@ -1,65 +1,95 @@
 //! A run as a log for ShiViz, which draws events and their causes from vector clocks.
 //!
-//! The file begins with the expression by which ShiViz reads it and an empty line (there is one
-//! execution). Then each event has two lines: its time and text; its host and the vector clock.
-//! The clocks follow from the causes of events, also of those that are left out.
+//! The file begins with the regular expression that ShiViz parses it with, and an empty line (there
+//! is only one execution). Then each event has two lines: its time and text, and its host and
+//! vector clock. The clocks are computed from the events' causes, including events that are not
+//! exported.
 
 use serde_json::Value;
 use sim::{Event, Millis};
 
 use super::participants::{Leaders, Participant};
-use super::plain;
+use super::sanitize_sentence;
 use crate::words::narration::{Importance, Names, describe, significance};
 
-/// How ShiViz is to read the log.
+/// The regular expression with which ShiViz parses the log.
 const EXPRESSION: &str = r"(?<date>\d+) ms (?<event>.*)\n(?<host>\S*) (?<clock>\{.*\})";
 
-/// The most events there are in a log: ShiViz draws each as a circle.
+/// The most events in a log, because ShiViz draws each as a circle.
 const MOST: usize = 2_000;
 
-/// The log of what happened up to `to`.
+/// A vector clock: a counter for each host, by the host's index. Missing entries are 0.
+type VectorClock = Vec<u32>;
+
+/// The ShiViz log of the notable events up to the time `to`.
 pub fn shiviz(events: &[Event], to: Millis, names: &Names) -> String {
     let mut out = format!("{EXPRESSION}\n\n");
     let mut leaders = Leaders::default();
-    let mut hosts: Vec<Participant> = Vec::new();
-    // By host: the clock of its last event that is in the log.
-    let mut newest: Vec<Vec<u32>> = Vec::new();
-    let mut clocks: Vec<Vec<u32>> = Vec::new();
-    let mut count = 0;
+    let mut hosts = HostClocks::default();
+    // The clock of each event so far, by event ID.
+    let mut event_clocks: Vec<VectorClock> = Vec::new();
+    let mut exported = 0;
+
     for event in events.iter().take_while(|event| event.at <= to) {
         let host = leaders.interaction(event).from;
-        let mut clock = Vec::new();
+
+        // An event comes after all of its causes.
+        let mut clock = VectorClock::new();
         for cause in &event.causes {
-            let known = usize::try_from(cause.0).ok().and_then(|index| clocks.get(index));
-            known.into_iter().for_each(|known| merge(&mut clock, known));
-        }
-        if Importance::Notable <= significance(&event.kind).importance && count < MOST {
-            let at = hosts.iter().position(|known| *known == host).unwrap_or(hosts.len());
-            if at == hosts.len() {
-                hosts.push(host);
-                newest.push(Vec::new());
+            if let Ok(index) = usize::try_from(cause.0)
+                && let Some(cause_clock) = event_clocks.get(index)
+            {
+                merge(&mut clock, cause_clock);
             }
-            merge(&mut clock, &newest[at]);
-            clock.resize(clock.len().max(at + 1), 0);
-            clock[at] += 1;
-            newest[at].clone_from(&clock);
-            count += 1;
-            let sentence = describe(event, names, crate::Lang::En).text;
-            let text: Vec<String> = sentence.split_whitespace().map(plain).collect();
-            let (ms, text) = (event.at.0, text.join(" "));
-            out.push_str(&format!("{ms} ms {text}\n{host} {}\n", written(&clock, &hosts)));
         }
-        clocks.push(clock);
+
+        // Only exported events tick a host's counter. The others just pass their causes' clocks on.
+        if significance(&event.kind).importance >= Importance::Notable && exported < MOST {
+            hosts.tick(host, &mut clock);
+            exported += 1;
+            let ms = event.at.0;
+            let text = sanitize_sentence(&describe(event, names, crate::Lang::En).text);
+            out.push_str(&format!("{ms} ms {text}\n{host} {}\n", hosts.to_json(&clock)));
+        }
+        event_clocks.push(clock);
     }
     out
 }
 
-fn merge(clock: &mut Vec<u32>, other: &[u32]) {
-    clock.resize(clock.len().max(other.len()), 0);
-    clock.iter_mut().zip(other).for_each(|(own, other)| *own = (*own).max(*other));
+/// The hosts that the log has named so far, in the order of a vector clock's entries.
+#[derive(Default)]
+struct HostClocks {
+    hosts: Vec<Participant>,
+    /// For each host, the clock of its last exported event.
+    latest: Vec<VectorClock>,
 }
 
-fn written(clock: &[u32], hosts: &[Participant]) -> Value {
-    let known = hosts.iter().zip(clock).filter(|(_, count)| 0 < **count);
-    known.map(|(host, count)| (host.to_string(), *count)).collect()
+impl HostClocks {
+    /// Advances `clock` to be that of the next event on `host`: after the host's previous event,
+    /// and with the host's own counter incremented.
+    fn tick(&mut self, host: Participant, clock: &mut VectorClock) {
+        let index = self.hosts.iter().position(|known| *known == host).unwrap_or_else(|| {
+            self.hosts.push(host);
+            self.latest.push(VectorClock::new());
+            self.hosts.len() - 1
+        });
+        merge(clock, &self.latest[index]);
+        clock.resize(clock.len().max(index + 1), 0);
+        clock[index] += 1;
+        self.latest[index].clone_from(clock);
+    }
+
+    /// A clock as ShiViz reads it: an object from host names to their counters, without the zeros.
+    fn to_json(&self, clock: &[u32]) -> Value {
+        let counters = self.hosts.iter().zip(clock).filter(|(_, count)| **count > 0);
+        counters.map(|(host, count)| (host.to_string(), *count)).collect()
+    }
+}
+
+/// Raises each counter of `clock` to at least that of `other`.
+fn merge(clock: &mut VectorClock, other: &[u32]) {
+    clock.resize(clock.len().max(other.len()), 0);
+    for (count, other_count) in clock.iter_mut().zip(other) {
+        *count = (*count).max(*other_count);
+    }
 }

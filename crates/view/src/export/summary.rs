@@ -1,4 +1,5 @@
-//! The outcome of a run in one world, as an object for other programs: what `--json` prints.
+//! The outcome of a run in one cluster, as `--json` prints it for other programs. The field names
+//! are the JSON keys.
 
 use std::collections::BTreeMap;
 
@@ -15,11 +16,12 @@ use crate::state::affected::AffectedTable;
 use crate::words::knob::{self, Knob};
 use crate::words::phrases;
 
+/// The state of one cluster at the end of a run.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct WorldSummary {
-    /// The release whose knobs it has; `None` for a mixture.
+    /// The release whose behaviors the cluster has; `None` for a mixture of releases.
     pub release: Option<&'static str>,
-    /// Each knob's value, by the knob's name.
+    /// The value of each behavior, by its name.
     pub knobs: BTreeMap<&'static str, KnobSummary>,
     /// The digest of all that has happened, in hexadecimal.
     pub fingerprint: String,
@@ -27,7 +29,7 @@ pub struct WorldSummary {
     pub now_ms: u64,
     /// The tables that have lost something, or wait for TiFlash.
     pub affected_tables: Vec<AffectedTable>,
-    /// How many Regions of a table have no leader, by its name: they cannot be read or written.
+    /// The number of Regions without a leader, by table name. They cannot be read or written.
     pub leaderless: BTreeMap<String, usize>,
     /// The tables with rows that cannot be written, for this or any other reason.
     pub unwritable: Vec<String>,
@@ -43,11 +45,11 @@ pub struct WorldSummary {
     ghost_peers: Vec<DeadPeerSummary>,
     /// Resolve attempts that gave no address.
     pub failed_resolves: u64,
-    /// PD's counts of regions by what is the matter, under the names by which it exports them.
+    /// The number of Regions that each of PD's checks finds, by the name of PD's metric.
     pub regions: BTreeMap<&'static str, u64>,
-    /// What the running stores count of their resolves, by store.
+    /// The address lookup counters of each running store, by store ID.
     pub resolves: BTreeMap<u64, ResolveSummary>,
-    /// What clients feel, in a line; empty where nobody has asked for anything.
+    /// The outcomes of client requests in one line. Empty if no client has sent a request.
     pub clients: String,
     pub log_lines: u64,
     pub invariants: InvariantSummary,
@@ -64,18 +66,18 @@ pub struct PdSummary {
     pub gives_timestamps: bool,
 }
 
-/// What one store's process counts; see [`tool_output::metrics`].
+/// One store's counters of address lookups, which it also exports as metrics.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ResolveSummary {
-    /// Addresses found.
+    /// Lookups that found an address.
     pub success: u64,
-    /// Resolves that found none.
+    /// Lookups that found none.
     pub failed: u64,
-    /// Of these, those that PD answered with a tombstone.
+    /// The failed lookups that PD answered with a tombstone.
     pub tombstone: u64,
-    /// Of these, those for a store that PD does not know.
+    /// The failed lookups of a store that PD has no record of.
     pub not_found: u64,
-    /// For whom it goes on asking although no region of it has a member there.
+    /// The stores that this one keeps looking up, although none of its Regions has a member there.
     pub orphaned_resolve_loops: Vec<u64>,
     /// Deprecated name of `orphaned_resolve_loops`.
     needless_loops: Vec<u64>,
@@ -83,7 +85,7 @@ pub struct ResolveSummary {
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct KnobSummary {
-    /// Its value, in words.
+    /// The behavior's value, in words.
     pub value: &'static str,
     /// The issue or pull request the value comes from.
     pub source: &'static str,
@@ -115,7 +117,7 @@ pub struct TableSummary {
     /// `db.name`.
     pub name: String,
     pub replica_count: u64,
-    /// The count that a change which is held back asks for.
+    /// The replica count of a change that is being held back.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub held: Option<u64>,
     /// Whether AVAILABLE is 1 and PROGRESS is 1.
@@ -143,14 +145,15 @@ pub struct InvariantSummary {
 }
 
 impl WorldSummary {
+    /// Summarizes a cluster's current state. `release` is `None` if its behaviors are a mixture.
     pub fn of(cluster: &Cluster, release: Option<Release>) -> WorldSummary {
-        let knobs = cluster.knobs();
-        let broken =
-            cluster.broken_invariants().iter().map(ToString::to_string).collect::<Vec<_>>();
+        let behaviors = cluster.knobs();
+        let violations: Vec<_> =
+            cluster.broken_invariants().iter().map(ToString::to_string).collect();
         let dead_peers = dead_peers(cluster);
         WorldSummary {
             release: release.map(Release::name),
-            knobs: Knob::ALL.iter().map(|knob| knob_summary(*knob, cluster)).collect(),
+            knobs: Knob::ALL.iter().map(|behavior| knob_summary(*behavior, cluster)).collect(),
             fingerprint: format!("{:016x}", cluster.fingerprint()),
             now_ms: cluster.now().0,
             affected_tables: AffectedTable::all(cluster),
@@ -170,8 +173,8 @@ impl WorldSummary {
             regions: region_counts(cluster),
             resolves: resolves(cluster),
             clients: phrases::clients(cluster.client_stats(), Lang::En),
-            log_lines: cluster.events().iter().map(|event| log::count(event, &knobs)).sum(),
-            invariants: InvariantSummary { held: broken.is_empty(), broken },
+            log_lines: cluster.events().iter().map(|event| log::count(event, &behaviors)).sum(),
+            invariants: InvariantSummary { held: violations.is_empty(), broken: violations },
         }
     }
 }
@@ -181,12 +184,13 @@ fn unwritable(cluster: &Cluster) -> Vec<String> {
     names.filter(|name| !holds(&Condition::Writable(name.clone()), cluster)).collect()
 }
 
+/// Counts the Regions without a leader by the name of their table. Regions that begin outside any
+/// table are not counted.
 fn leaderless(cluster: &Cluster) -> BTreeMap<String, usize> {
     let mut counts = BTreeMap::new();
     for region in cluster.leaderless() {
-        let table = region.start.table();
-        let table = cluster.tidb().tables().find(|known| Some(known.id) == table);
-        if let Some(table) = table {
+        let table_id = region.start.table();
+        if let Some(table) = cluster.tidb().tables().find(|table| Some(table.id) == table_id) {
             *counts.entry(table.name.clone()).or_default() += 1;
         }
     }
@@ -198,30 +202,33 @@ fn region_counts(cluster: &Cluster) -> BTreeMap<&'static str, u64> {
     RegionCheck::ALL.map(|check| (check.metric(), count(check))).into_iter().collect()
 }
 
-fn knob_summary(knob: Knob, cluster: &Cluster) -> (&'static str, KnobSummary) {
-    let value = knob::values(knob, crate::Lang::En)[knob.get(&cluster.knobs())];
-    (knob.field(), KnobSummary { value: value.label, source: value.source })
+/// A behavior's name, and its value in the cluster.
+fn knob_summary(behavior: Knob, cluster: &Cluster) -> (&'static str, KnobSummary) {
+    let value = knob::values(behavior, crate::Lang::En)[behavior.get(&cluster.knobs())];
+    (behavior.field(), KnobSummary { value: value.label, source: value.source })
 }
 
+/// The stage of unsafe recovery, and the entries that pd-ctl's `show` command prints for it.
 fn recovery(cluster: &Cluster) -> RecoverySummary {
     let recovery = cluster.pd().recovery();
     let output = recovery.show(cluster.now()).into_iter().map(|stage| StageSummary {
         info: stage.info,
-        time: stage.time.map(|at| WallClock::at(at).in_recovery_output()),
+        time: stage.time.map(|time| WallClock::at(time).in_recovery_output()),
         actions: stage
             .actions
             .into_iter()
-            .map(|(id, list)| (format!("store {id}"), list))
+            .map(|(id, actions)| (format!("store {id}"), actions))
             .collect(),
         details: stage.details,
     });
     RecoverySummary { stage: recovery.stage().name(), output: output.collect() }
 }
 
+/// Summarizes the tables that have TiFlash replicas, or a held-back change of their count.
 fn tables(cluster: &Cluster) -> Vec<TableSummary> {
-    let is_wanted = |table: &&Table| 0 < table.replica_count || table.held.is_some();
-    let wanted = cluster.tidb().tables().filter(is_wanted);
-    wanted
+    let wants_tiflash = |table: &&Table| table.replica_count > 0 || table.held.is_some();
+    let tables = cluster.tidb().tables().filter(wants_tiflash);
+    tables
         .map(|table| TableSummary {
             name: table.name.clone(),
             replica_count: table.replica_count,
@@ -233,6 +240,7 @@ fn tables(cluster: &Cluster) -> Vec<TableSummary> {
         .collect()
 }
 
+/// The address lookup counters of each running store, by store ID.
 fn resolves(cluster: &Cluster) -> BTreeMap<u64, ResolveSummary> {
     let running = cluster.stores().filter(|store| store.is_running());
     let summary = |store: &sim::raftstore::Store| {
@@ -250,6 +258,7 @@ fn resolves(cluster: &Cluster) -> BTreeMap<u64, ResolveSummary> {
     running.map(|store| (store.id().0, summary(store))).collect()
 }
 
+/// The members of all Regions that will never answer.
 fn dead_peers(cluster: &Cluster) -> Vec<DeadPeerSummary> {
     let dead = cluster.dead_peers().into_iter();
     dead.map(|(region, peer, _)| DeadPeerSummary {

@@ -7,6 +7,7 @@ use sim::command::MachineCommand;
 use sim::host::HostAction;
 use sim::{Command, PdCommand};
 
+/// A category of actions that the author of an embedded cluster can allow or forbid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// Stop, start or restart a store.
@@ -39,7 +40,7 @@ impl Kind {
         Kind::Region,
     ];
 
-    /// Its name in the parameter `actions`.
+    /// The kind's name in the URL parameter `actions`.
     pub fn name(self) -> &'static str {
         match self {
             Kind::Switch => "switch",
@@ -100,7 +101,7 @@ impl Kind {
     }
 }
 
-/// The kinds of actions that switches, menus and the action bar offer. By default, all.
+/// A bit set of the action kinds that switches, menus and the action bar offer. By default, all.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Allowed(u8);
 
@@ -113,13 +114,13 @@ impl Default for Allowed {
 impl Allowed {
     pub const ALL: Allowed = Allowed(u8::MAX);
 
-    /// Reads a list such as `switch,write`. An unknown name allows nothing.
+    /// Parses a list such as `switch,write`. Unknown names are ignored.
     pub fn parse(names: &str) -> Allowed {
         let kinds = names.split(',').filter_map(|name| Kind::from_name(name.trim()));
         Allowed::of(&Vec::from_iter(kinds))
     }
 
-    /// These kinds, and no others.
+    /// Allows only the given kinds.
     pub fn of(kinds: &[Kind]) -> Allowed {
         Allowed(kinds.iter().fold(0, |bits, kind| bits | 1 << *kind as u8))
     }

@@ -1,4 +1,5 @@
-//! What a cluster is waiting for, and which events deserve a pause. Together they set the pace.
+//! Determines what a cluster is waiting for, and which events deserve a pause. The page uses both
+//! to set the pace of free play.
 
 use sim::event::{DestroyReason, OperatorName, RecoveryStage};
 use sim::fault::Node;
@@ -15,49 +16,67 @@ use crate::state::links::LinkFault;
 use crate::state::marks::StoreMark;
 use crate::{ClusterView, Lang};
 
-/// What will happen next without any action. Of several clusters, the least value counts.
+/// A change that will happen without any user action.
+///
+/// The variants are in order of priority: with several clusters, the smallest value is used.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Awaited {
-    /// PD has a leader again at this moment.
+    /// PD will have a leader again at this time.
     PdLeader(Millis),
     /// Unsafe recovery ends.
     Recovery,
     /// Regions elect a leader.
     Election,
-    /// PD marks a silent store as Disconnected at this moment.
+    /// PD will mark a store without heartbeats as Disconnected at this time.
     Disconnected(Millis, StoreId),
     /// PD adds, moves or removes replicas.
     Replicas,
     /// Leaders report their Regions to PD.
     Reports,
-    /// `max-store-down-time` of a store ends at this moment.
+    /// The store's `max-store-down-time` will expire at this time.
     Down(Millis, StoreId),
 }
 
 impl Awaited {
-    /// Everything that a cluster waits for. `view` and `verdict` are those of its newest moment.
+    /// Everything that the cluster is waiting for. `view` and `verdict` must describe its current
+    /// state.
     pub fn all(cluster: &Cluster, view: &ClusterView, verdict: &Verdict) -> Vec<Awaited> {
-        let mut all = Vec::from_iter(verdict.is_electing().then_some(Awaited::Election));
-        if let PdState::Electing(at) = cluster.pd().presence() {
-            all.push(Awaited::PdLeader(at));
+        let mut awaited = Vec::new();
+        if verdict.is_electing() {
+            awaited.push(Awaited::Election);
         }
+        if let PdState::Electing(elected_at) = cluster.pd().presence() {
+            awaited.push(Awaited::PdLeader(elected_at));
+        }
+        // Everything below needs PD.
         if !view.pd.is_serving {
-            return all;
+            return awaited;
         }
-        all.extend(view.is_recovering().then_some(Awaited::Recovery));
-        let timeouts = view.matrix.lanes.iter().filter_map(|lane| timeout(cluster, view, lane));
-        // Stores that fail together share one countdown.
-        all.extend(timeouts.clone().filter(|timeout| !timeout.is_long()).max());
-        all.extend(timeouts.filter(|timeout| timeout.is_long()).min());
-        if verdict.health != Health::Unavailable {
-            let is_unreported = view.matrix.rows.iter().any(|row| row.pd_leader.is_none());
-            all.extend((is_unreported || !cluster.pd().is_prepared()).then_some(Awaited::Reports));
-            all.extend(is_placing(view, verdict).then_some(Awaited::Replicas));
+        if view.is_recovering() {
+            awaited.push(Awaited::Recovery);
         }
-        all
+
+        // Stores that fail together share one countdown: to the last Disconnected, the first Down.
+        let timeouts = view.matrix.lanes.iter().filter_map(|store| timeout(cluster, view, store));
+        let last_disconnected = timeouts.clone().filter(|timeout| !timeout.is_long()).max();
+        let first_down = timeouts.filter(|timeout| timeout.is_long()).min();
+        awaited.extend(last_disconnected);
+        awaited.extend(first_down);
+
+        if verdict.health == Health::Unavailable {
+            return awaited;
+        }
+        let has_unreported_region = view.matrix.rows.iter().any(|row| row.pd_leader.is_none());
+        if has_unreported_region || !cluster.pd().is_prepared() {
+            awaited.push(Awaited::Reports);
+        }
+        if is_placing(view, verdict) {
+            awaited.push(Awaited::Replicas);
+        }
+        awaited
     }
 
-    /// When it happens, if a timer decides that.
+    /// The time of the change, if a timer determines it.
     pub fn due(self) -> Option<Millis> {
         match self {
             Awaited::PdLeader(at) | Awaited::Disconnected(at, _) | Awaited::Down(at, _) => Some(at),
@@ -65,68 +84,89 @@ impl Awaited {
         }
     }
 
-    /// Whether it takes too long to watch.
+    /// Whether the wait is too long to watch: `max-store-down-time` is 30 minutes by default.
     pub fn is_long(self) -> bool {
         matches!(self, Awaited::Down(..))
     }
 
-    /// A few words on it, with a countdown from `now` if it has a timer.
+    /// A short description, with a countdown from `now` if a timer determines the change.
     pub fn text(self, now: Millis, lang: Lang) -> String {
-        let time = |at: Millis| crate::words::clock::minutes(at.0.saturating_sub(now.0));
+        let time_until = |due: Millis| crate::words::clock::minutes(due.0.saturating_sub(now.0));
         match self {
-            Awaited::PdLeader(at) => text!(lang, "awaited-pd", time = time(at)),
+            Awaited::PdLeader(due) => text!(lang, "awaited-pd", time = time_until(due)),
             Awaited::Recovery => text!(lang, "awaited-recovery"),
             Awaited::Election => text!(lang, "awaited-election"),
-            Awaited::Disconnected(at, store) => {
-                text!(lang, "awaited-disconnected", store, time = time(at))
+            Awaited::Disconnected(due, store) => {
+                text!(lang, "awaited-disconnected", store, time = time_until(due))
             }
             Awaited::Replicas => text!(lang, "awaited-replicas"),
             Awaited::Reports => text!(lang, "awaited-reports"),
-            Awaited::Down(at, store) => text!(lang, "awaited-down", store, time = time(at)),
+            Awaited::Down(due, store) => text!(lang, "awaited-down", store, time = time_until(due)),
         }
     }
 }
 
-/// PD's next timer for a store whose heartbeats do not arrive.
-fn timeout(cluster: &Cluster, view: &ClusterView, lane: &Lane) -> Option<Awaited> {
-    let is_silent = lane.is_stopped()
-        || lane.marks.contains(&StoreMark::Paused)
-        || view.matrix.link(lane.store, Node::Pd) == Some(LinkFault::Cut);
-    let heard = cluster.pd().stores().get(&lane.store)?.last_heartbeat.filter(|_| is_silent)?;
-    let awaited = match lane.standing {
+/// The next status change that PD will make for a store whose heartbeats do not arrive: from Up to
+/// Disconnected, or from Disconnected to Down. `None` if no such change lies in the future.
+fn timeout(cluster: &Cluster, view: &ClusterView, store: &Lane) -> Option<Awaited> {
+    let id = store.store;
+    let misses_heartbeats = store.is_stopped()
+        || store.marks.contains(&StoreMark::Paused)
+        || view.matrix.link(id, Node::Pd) == Some(LinkFault::Cut);
+    if !misses_heartbeats {
+        return None;
+    }
+
+    let last_heartbeat = cluster.pd().stores().get(&id)?.last_heartbeat?;
+    let awaited = match store.standing {
         Standing::Known(StoreStatus::Up) => {
-            Awaited::Disconnected(heard.after(DISCONNECTED_AFTER + 1), lane.store)
+            Awaited::Disconnected(last_heartbeat.after(DISCONNECTED_AFTER + 1), id)
         }
         Standing::Known(StoreStatus::Disconnected) => {
-            Awaited::Down(heard.after(cluster.pd().config().max_store_down_ms + 1), lane.store)
+            Awaited::Down(last_heartbeat.after(cluster.pd().config().max_store_down_ms + 1), id)
         }
         Standing::Known(_) | Standing::Unknown => return None,
     };
-    Some(awaited).filter(|awaited| Some(cluster.now()) < awaited.due())
+    (awaited.due()? > cluster.now()).then_some(awaited)
 }
 
-/// Whether PD changes members, or has the stores to replace those that are missing.
+/// Whether PD is changing the members of a Region, or has enough stores to add missing replicas.
 fn is_placing(view: &ClusterView, verdict: &Verdict) -> bool {
-    let is_blocked = |name| {
-        let Trouble::DeadLearners { tables, .. } = &verdict.leading else { return false };
-        tables.contains(name)
-    };
-    let room = usable(view, Engine::TiFlash);
-    let fits = |table: &&TableRow| (1..=room).contains(&table.replica_count);
-    let mut tables = view.tables.iter().filter(fits);
-    let mut members = view.matrix.rows.iter().flat_map(|row| view.matrix.members(row));
-    let is_lost = |lane: &Lane| {
-        let is_leaving =
-            matches!(lane.standing, Standing::Known(StoreStatus::Down | StoreStatus::Offline));
-        lane.engine == Engine::TiKv && (lane.is_gone() || is_leaving)
-    };
-    view.pd.operators.iter().any(|operator| operator.name != OperatorName::BalanceLeader)
-        || tables.any(|table| !table.is_ready() && !is_blocked(&table.name))
-        || view.matrix.max_replicas <= usable(view, Engine::TiKv)
-            && members.any(|(_, lane)| is_lost(lane))
+    let operators = &view.pd.operators;
+    operators.iter().any(|operator| operator.name != OperatorName::BalanceLeader)
+        || can_add_tiflash_replica(view, verdict)
+        || can_replace_tikv_replica(view)
 }
 
-/// A kind of event that a newcomer should see. Time pauses at the first of each after an action.
+/// Whether a table lacks a TiFlash replica that PD can add: there are enough TiFlash stores, and no
+/// dead learner is in the way.
+fn can_add_tiflash_replica(view: &ClusterView, verdict: &Verdict) -> bool {
+    let is_blocked = |table: &TableRow| {
+        let Trouble::DeadLearners { tables, .. } = &verdict.leading else { return false };
+        tables.contains(&table.name)
+    };
+    let tiflash_stores = usable(view, Engine::TiFlash);
+    view.tables.iter().any(|table| {
+        let has_enough_stores = (1..=tiflash_stores).contains(&table.replica_count);
+        has_enough_stores && !table.is_ready() && !is_blocked(table)
+    })
+}
+
+/// Whether a Region has a member on a lost TiKV store, and enough stores remain to replace it.
+fn can_replace_tikv_replica(view: &ClusterView) -> bool {
+    if usable(view, Engine::TiKv) < view.matrix.max_replicas {
+        return false;
+    }
+    let mut members = view.matrix.rows.iter().flat_map(|row| view.matrix.members(row));
+    members.any(|(_, store)| {
+        let is_leaving =
+            matches!(store.standing, Standing::Known(StoreStatus::Down | StoreStatus::Offline));
+        store.engine == Engine::TiKv && (store.is_gone() || is_leaving)
+    })
+}
+
+/// A kind of event that a newcomer should see. After an action, the simulation pauses at the first
+/// event of each kind.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Highlight {
     /// A peer won an election.
@@ -144,7 +184,8 @@ pub enum Highlight {
 }
 
 impl Highlight {
-    /// Whether it changes the picture enough to stop a step that is played in a few seconds.
+    /// Whether the event changes the picture enough to pause a step of the guided tour, which
+    /// otherwise plays in a few seconds.
     pub fn is_movement(self) -> bool {
         use RecoveryStage::{CreateEmptyRegion, DemoteFailedVoter, TombstoneTiFlashLearner};
         match self {
@@ -156,7 +197,7 @@ impl Highlight {
         }
     }
 
-    /// The kind of an event, if it deserves a pause.
+    /// The highlight for an event, or `None` if the event deserves no pause.
     pub fn of(event: &EventKind) -> Option<Highlight> {
         Some(match event {
             EventKind::BecameLeader { .. } => Highlight::Election,

@@ -11,6 +11,7 @@ use crate::{ClusterView, Lang};
 /// The most zones, and the most TiFlash replicas, that a menu of the bar lists.
 const MOST_LISTED: usize = 3;
 
+/// The contents of the action bar.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Bar {
     pub suggestion: Option<Suggestion>,
@@ -31,10 +32,10 @@ pub enum Button {
 }
 
 impl Bar {
-    /// The bar of some clusters, without a suggestion.
+    /// The bar for the clusters on screen, with the allowed buttons and no suggestion.
     pub fn of(views: &[&ClusterView], allowed: Allowed) -> Bar {
-        let mut lanes = views.iter().flat_map(|view| view.matrix.lanes.iter());
-        let has_tiflash = lanes.any(|lane| lane.engine == Engine::TiFlash);
+        let mut stores = views.iter().flat_map(|view| view.matrix.lanes.iter());
+        let has_tiflash = stores.any(|store| store.engine == Engine::TiFlash);
         let is_offered = |button: &Button| match button {
             Button::Fail => allowed.has(Kind::Fail),
             Button::Recovery => allowed.has(Kind::Recovery),
@@ -47,7 +48,7 @@ impl Bar {
 }
 
 impl Button {
-    /// Its ID in the page.
+    /// The button's ID in the page.
     pub fn name(self) -> &'static str {
         match self {
             Button::Fail => "action:fail",
@@ -66,62 +67,77 @@ impl Button {
         })
     }
 
-    /// Whether it opens a menu. Otherwise it has one choice.
+    /// Whether the button opens a menu. Otherwise it runs its only action directly.
     pub fn has_menu(self) -> bool {
         self != Button::Recovery
     }
 
-    /// What the button offers now. A row is written to the `open` Region, if there is one.
+    /// The actions that the button offers in the cluster's current state. `open_region` is the
+    /// Region that the picture shows enlarged, if any.
     ///
     /// # Errors
-    /// Why it offers nothing.
+    /// A sentence that tells the user why no action is available.
     pub fn choices(
         self,
         view: &ClusterView,
-        open: Option<RegionId>,
+        open_region: Option<RegionId>,
         allowed: Allowed,
         lang: Lang,
     ) -> Result<Vec<Choice>, &'static str> {
-        let mut choices = match self {
-            Button::Fail => failures(view, lang),
+        let mut actions = match self {
+            Button::Fail => failure_menu(view, lang),
             Button::Recovery => {
                 vec![choice::recover(view, lang).ok_or(lang.text("bar-no-failure"))?]
             }
-            Button::Tiflash => {
-                let counts = 0..=usable(view, Engine::TiFlash).min(MOST_LISTED as u64);
-                let counts = counts.map(|count| choice::set_tiflash(view, count, lang));
-                choice::reset_tiflash(view, lang).into_iter().chain(counts).collect()
-            }
-            Button::More => {
-                let mut rows = view.matrix.rows.iter();
-                let row = open.and_then(|region| view.matrix.row(region));
-                let row = row.or_else(|| rows.find(|row| row.table.is_some() && !row.is_index));
-                let mut choices =
-                    Vec::from_iter(row.and_then(|row| choice::write(view, row.region, lang)));
-                choices.push(choice::add_stores(view, Engine::TiKv, 1, lang));
-                choices.push(choice::add_stores(view, Engine::TiFlash, 1, lang));
-                choices
-            }
+            Button::Tiflash => tiflash_menu(view, lang),
+            Button::More => more_menu(view, open_region, lang),
         };
-        choices.retain(|choice| allowed.has(choice.kind) && !choice.requests.is_empty());
-        if choices.is_empty() { Err(lang.text("bar-nothing")) } else { Ok(choices) }
+        actions.retain(|action| allowed.has(action.kind) && !action.requests.is_empty());
+        if actions.is_empty() { Err(lang.text("bar-nothing")) } else { Ok(actions) }
     }
 }
 
-fn failures(view: &ClusterView, lang: Lang) -> Vec<Choice> {
+/// The actions that fail a zone, a store or PD, followed by those that undo a failure.
+fn failure_menu(view: &ClusterView, lang: Lang) -> Vec<Choice> {
     let zones = view.matrix.zones().into_iter();
-    let zones = zones.filter_map(|(zone, _)| choice::fail_zone(view, zone, lang));
-    let mut choices = Vec::from_iter(zones.take(MOST_LISTED));
-    let running = stores(view, |lane| lane.engine == Engine::TiKv && !lane.is_stopped());
-    let stop = running.map(|ids| choice::stop(view, vec![ids[0]], lang));
-    let stopped = stores(view, |lane| lane.is_stopped() && !lane.is_gone());
-    let start = stopped.map(|ids| choice::start(view, ids, lang));
-    // Whoever may fail stores may also bring them back, even without the switches.
-    let as_failure = |choice| Choice { kind: Kind::Fail, ..choice };
-    choices.extend(stop.map(as_failure));
-    choices.push(choice::switch_pd(view, lang));
-    choices.extend(choice::lose_records(view, lang));
-    choices.extend(start.map(as_failure));
-    choices.extend(choice::reconnect(view, lang));
-    choices
+    let zone_failures = zones.filter_map(|(zone, _)| choice::fail_zone(view, zone, lang));
+    let mut actions: Vec<_> = zone_failures.take(MOST_LISTED).collect();
+
+    // A user who may fail stores may also stop and start them here, even if switches are forbidden.
+    let as_failure = |action| Choice { kind: Kind::Fail, ..action };
+    let running_tikv = stores(view, |store| store.engine == Engine::TiKv && !store.is_stopped());
+    if let Some(ids) = running_tikv {
+        actions.push(as_failure(choice::stop(view, vec![ids[0]], lang)));
+    }
+    actions.push(choice::switch_pd(view, lang));
+    actions.extend(choice::lose_records(view, lang));
+
+    if let Some(ids) = stores(view, |store| store.is_stopped() && !store.is_gone()) {
+        actions.push(as_failure(choice::start(view, ids, lang)));
+    }
+    actions.extend(choice::reconnect(view, lang));
+    actions
+}
+
+/// The action that resets the TiFlash replicas, and one for each replica count that fits.
+fn tiflash_menu(view: &ClusterView, lang: Lang) -> Vec<Choice> {
+    let max_count = usable(view, Engine::TiFlash).min(MOST_LISTED as u64);
+    let set_counts = (0..=max_count).map(|count| choice::set_tiflash(view, count, lang));
+    choice::reset_tiflash(view, lang).into_iter().chain(set_counts).collect()
+}
+
+/// The actions that write a row or add a store. The row goes to `open_region`, or else to the first
+/// Region that holds a table's rows.
+fn more_menu(view: &ClusterView, open_region: Option<RegionId>, lang: Lang) -> Vec<Choice> {
+    let open_row = open_region.and_then(|region| view.matrix.row(region));
+    let mut rows = view.matrix.rows.iter();
+    let target = open_row.or_else(|| rows.find(|row| row.table.is_some() && !row.is_index));
+
+    let mut actions = Vec::new();
+    if let Some(row) = target {
+        actions.extend(choice::write(view, row.region, lang));
+    }
+    actions.push(choice::add_stores(view, Engine::TiKv, 1, lang));
+    actions.push(choice::add_stores(view, Engine::TiFlash, 1, lang));
+    actions
 }

@@ -1,4 +1,7 @@
-//! Actions that take one click, and the commands that they run.
+//! Quick actions: the actions of free play that take one click, and the commands that each runs.
+//!
+//! Most functions here build one action from the cluster's current view, and return `None` if the
+//! action does not apply. Nothing runs until the user clicks.
 
 use commands::{Condition, Measure, Request, Wait};
 use sim::command::MachineCommand;
@@ -20,9 +23,10 @@ use crate::{ClusterView, Lang};
 pub struct Choice {
     pub label: String,
     pub kind: Kind,
-    /// Its commands and waits, in order.
+    /// The commands and waits to run, in order.
     pub requests: Vec<Request>,
-    /// The only cluster that it applies to, as an index into the views that it was made from.
+    /// The index of the only cluster that the action applies to, among the views that it was built
+    /// from. `None` means all clusters.
     pub only: Option<usize>,
 }
 
@@ -31,13 +35,16 @@ impl Choice {
         Choice { label, kind, requests, only: None }
     }
 
+    /// An action that consists of one command.
     pub(super) fn single(label: String, kind: Kind, command: impl Into<Command>) -> Choice {
         Choice::new(label, kind, vec![run(command)])
     }
 }
 
-/// Whether `next` is part of the same [`Choice`] when it directly follows `before`. A saved run has
-/// only the commands, so Undo and the time line recognize an action by this.
+/// Whether `next` belongs to the same quick action as `before`, which it directly follows.
+///
+/// A saved run has only the requests, so Undo and the timeline use this to regroup them into
+/// actions. The pairs listed here are those that occur within a quick action or a cure.
 pub fn continues(before: &Request, next: &Request) -> bool {
     use Command::{Heal, LoseDisk, Machine, Pd, SetTiflashReplica, StartStores, StopStores, Tiup};
     use Condition::{NoLearners, RecoveryFinished, Running, TiupFinished, Within};
@@ -46,11 +53,13 @@ pub fn continues(before: &Request, next: &Request) -> bool {
         CancelDeleteStore, DeleteStore, RecoverPd, RemoveFailedStores, RemoveTombstone, StartPd,
         StopPd,
     };
-    let removes = |command: &Command| {
+    let removes_peer = |command: &Command| {
         matches!(command, Pd(PdCommand::AddOperator(AddOperator::RemovePeer { .. })))
     };
-    let frees =
-        |it: &Command| matches!(it, Machine(FillDisk { percent: 0, .. } | ResizeDisk { .. }));
+    let frees_disk = |command: &Command| {
+        matches!(command, Machine(FillDisk { percent: 0, .. } | ResizeDisk { .. }))
+    };
+
     match (before, next) {
         (Request::Command(before), Request::Command(next)) => match (before, next) {
             (SetTiflashReplica { .. }, SetTiflashReplica { .. })
@@ -63,8 +72,12 @@ pub fn continues(before: &Request, next: &Request) -> bool {
             | (Pd(CancelDeleteStore(_)), Pd(CancelDeleteStore(_) | RemoveFailedStores { .. })) => {
                 true
             }
-            _ => removes(before) && removes(next) || frees(before) && frees(next),
+            _ => {
+                (removes_peer(before) && removes_peer(next))
+                    || (frees_disk(before) && frees_disk(next))
+            }
         },
+        // A command, then the wait for its effect.
         (Request::Command(before), Request::Wait(Wait::Until { condition, .. })) => matches!(
             (before, condition),
             (SetTiflashReplica { count: 0, .. }, NoLearners(_))
@@ -73,6 +86,7 @@ pub fn continues(before: &Request, next: &Request) -> bool {
                 | (StartStores(_), Running(_))
                 | (Pd(RemoveFailedStores { .. }), RecoveryFinished)
         ),
+        // A wait, then the command that needed it.
         (Request::Wait(Wait::Until { condition, .. }), Request::Command(next)) => matches!(
             (condition, next),
             (NoLearners(_), SetTiflashReplica { .. })
@@ -84,6 +98,7 @@ pub fn continues(before: &Request, next: &Request) -> bool {
         (Request::Wait(Wait::Until { condition, .. }), Request::Wait(Wait::Until { .. })) => {
             matches!(condition, NoLearners(_))
         }
+        // Fixed pauses around restarts.
         (Request::Command(Pd(StartPd) | Machine(Restart(_))), Request::Wait(Wait::For(_)))
         | (Request::Wait(Wait::For(_)), Request::Command(Machine(Restart(_)))) => true,
         _ => false,
@@ -94,29 +109,33 @@ pub(super) fn run(command: impl Into<Command>) -> Request {
     Request::Command(command.into())
 }
 
-/// The IDs of the stores that match, if any do.
-pub(super) fn stores(view: &ClusterView, test: impl Fn(&Lane) -> bool) -> Option<Vec<StoreId>> {
-    let lanes = view.matrix.lanes.iter().filter(|lane| test(lane));
-    Some(Vec::from_iter(lanes.map(|lane| lane.store))).filter(|ids| !ids.is_empty())
+/// The IDs of the stores that satisfy `predicate`, or `None` if no store does.
+pub(super) fn stores(
+    view: &ClusterView,
+    predicate: impl Fn(&Lane) -> bool,
+) -> Option<Vec<StoreId>> {
+    let matching = view.matrix.lanes.iter().filter(|store| predicate(store));
+    let ids: Vec<_> = matching.map(|store| store.store).collect();
+    if ids.is_empty() { None } else { Some(ids) }
 }
 
-/// How many stores of an engine run and may hold replicas.
+/// The number of stores of an engine that are running and may receive replicas.
 pub(super) fn usable(view: &ClusterView, engine: Engine) -> u64 {
     let is_leaving =
-        |lane: &Lane| lane.is_gone() || lane.standing == Standing::Known(StoreStatus::Offline);
-    let running = view.matrix.lanes.iter().filter(|lane| !lane.is_stopped());
-    running.filter(|lane| lane.engine == engine && !is_leaving(lane)).count() as u64
+        |store: &Lane| store.is_gone() || store.standing == Standing::Known(StoreStatus::Offline);
+    let running = view.matrix.lanes.iter().filter(|store| !store.is_stopped());
+    running.filter(|store| store.engine == engine && !is_leaving(store)).count() as u64
 }
 
-/// Stores as the picture names them: `TiKV 5`, a whole zone, or `3 stores`.
+/// A name for a set of stores: `TiKV 5` for one, the zone's name for a whole zone, else `3 stores`.
 pub fn stores_name(view: &ClusterView, ids: &[StoreId], lang: Lang) -> String {
-    let fills = |zone: &str| {
-        let mut lanes = view.matrix.lanes.iter();
-        !zone.is_empty() && lanes.all(|lane| (lane.zone == zone) == ids.contains(&lane.store))
+    let is_whole_zone = |zone: &str| {
+        let mut stores = view.matrix.lanes.iter();
+        !zone.is_empty() && stores.all(|store| (store.zone == zone) == ids.contains(&store.store))
     };
     match ids.first().and_then(|id| view.matrix.lane(*id)) {
-        Some(lane) if ids.len() == 1 => format!("{} {}", lane.engine.name(), lane.store),
-        Some(lane) if fills(&lane.zone) => lane.zone.clone(),
+        Some(store) if ids.len() == 1 => format!("{} {}", store.engine.name(), store.store),
+        Some(store) if is_whole_zone(&store.zone) => store.zone.clone(),
         Some(_) | None => text!(lang, "guide-stores", count = ids.len()),
     }
 }
@@ -131,26 +150,28 @@ pub(super) fn start(view: &ClusterView, ids: Vec<StoreId>, lang: Lang) -> Choice
     Choice::single(label, Kind::Switch, Command::StartStores(ids))
 }
 
-/// The action of a card's switch. The stores of a card all run, or are all stopped.
+/// The action of the on/off switch on a store card: starts the stores if they are stopped, and
+/// stops them otherwise. The stores of one card are all in the same state.
 pub fn switch(view: &ClusterView, ids: &[StoreId], lang: Lang) -> Option<Choice> {
-    let action = if view.matrix.lane(*ids.first()?)?.is_stopped() { start } else { stop };
-    Some(action(view, ids.to_vec(), lang))
+    let first = view.matrix.lane(*ids.first()?)?;
+    let build_action = if first.is_stopped() { start } else { stop };
+    Some(build_action(view, ids.to_vec(), lang))
 }
 
-/// Ends the delays and message faults on the links of a store.
+/// The action that ends the delays and message faults on a store's links. Cut links stay cut.
 pub fn restore_links(view: &ClusterView, store: StoreId, lang: Lang) -> Option<Choice> {
-    let own = Node::Store(store);
-    let faulty = view.matrix.links.iter().filter(|link| link.fault != LinkFault::Cut);
-    let to: Vec<Node> = faulty
+    let node = Node::Store(store);
+    let unreliable = view.matrix.links.iter().filter(|link| link.fault != LinkFault::Cut);
+    let other_ends: Vec<Node> = unreliable
         .filter_map(|link| match link.ends {
-            (end, other) | (other, end) if end == own => Some(other),
+            (end, other) | (other, end) if end == node => Some(other),
             _ => None,
         })
         .collect();
-    if to.is_empty() {
+    if other_ends.is_empty() {
         return None;
     }
-    let links = Links { from: vec![own], to, both_ways: true };
+    let links = Links { from: vec![node], to: other_ends, both_ways: true };
     Some(Choice::single(text!(lang, "choice-restore-link"), Kind::Fail, Command::Heal(Some(links))))
 }
 
@@ -159,133 +180,171 @@ pub(super) fn restart(view: &ClusterView, id: StoreId, lang: Lang) -> Choice {
     Choice::single(label, Kind::Switch, Command::Machine(MachineCommand::Restart(vec![id])))
 }
 
+/// The action that stops the running stores and PD members of a zone. `None` if no store runs
+/// there.
 pub(super) fn fail_zone(view: &ClusterView, zone: &str, lang: Lang) -> Option<Choice> {
-    let ids = stores(view, |lane| !zone.is_empty() && lane.zone == zone && !lane.is_stopped())?;
-    let label = text!(lang, "choice-fail-zone", zone);
-    let mut requests = vec![run(Command::StopStores(ids))];
-    let members = view.pd.running().filter(|member| *member.zone == *zone);
-    let members = Vec::from_iter(members.map(|member| member.id));
-    if !members.is_empty() {
-        requests.push(run(PdCommand::StopMembers(members)));
+    if zone.is_empty() {
+        return None;
     }
-    Some(Choice::new(label, Kind::Fail, requests))
+    let running_stores = stores(view, |store| store.zone == zone && !store.is_stopped())?;
+    let mut requests = vec![run(Command::StopStores(running_stores))];
+
+    let pd_members = view.pd.running().filter(|member| *member.zone == *zone);
+    let member_ids: Vec<_> = pd_members.map(|member| member.id).collect();
+    if !member_ids.is_empty() {
+        requests.push(run(PdCommand::StopMembers(member_ids)));
+    }
+    Some(Choice::new(text!(lang, "choice-fail-zone", zone), Kind::Fail, requests))
 }
 
-/// Restores the links that are cut. Other slow links stay slow.
+/// The action that restores all cut links, or `None` if none is cut. Links that are only slow stay
+/// slow.
 pub(super) fn reconnect(view: &ClusterView, lang: Lang) -> Option<Choice> {
+    // Consecutive links from the same node share one command.
     let mut groups: Vec<Links> = Vec::new();
     for link in view.matrix.live_links().filter(|link| link.fault == LinkFault::Cut) {
         let (from, to) = link.ends;
-        match groups.last_mut().filter(|group| group.from == [from]) {
-            Some(group) => group.to.push(to),
-            None => groups.push(Links { from: vec![from], to: vec![to], both_ways: true }),
+        match groups.last_mut() {
+            Some(group) if group.from == [from] => group.to.push(to),
+            _ => groups.push(Links { from: vec![from], to: vec![to], both_ways: true }),
         }
     }
-    let heals = Vec::from_iter(groups.into_iter().map(|links| run(Command::Heal(Some(links)))));
-    (!heals.is_empty()).then(|| Choice::new(text!(lang, "choice-reconnect"), Kind::Fail, heals))
+    if groups.is_empty() {
+        return None;
+    }
+    let requests = groups.into_iter().map(|links| run(Command::Heal(Some(links)))).collect();
+    Some(Choice::new(text!(lang, "choice-reconnect"), Kind::Fail, requests))
 }
 
+/// The action that stops PD if all its members are running, and starts it otherwise.
 pub(super) fn switch_pd(view: &ClusterView, lang: Lang) -> Choice {
-    match view.pd.is_complete() {
-        true => Choice::single(text!(lang, "choice-stop-pd"), Kind::Pd, PdCommand::StopPd),
-        false => Choice::single(text!(lang, "choice-start-pd"), Kind::Pd, PdCommand::StartPd),
+    if view.pd.is_complete() {
+        Choice::single(text!(lang, "choice-stop-pd"), Kind::Pd, PdCommand::StopPd)
+    } else {
+        Choice::single(text!(lang, "choice-start-pd"), Kind::Pd, PdCommand::StartPd)
     }
 }
 
-/// Stops PD's leader, or without one, the first member that runs.
+/// The action that stops PD's leader or, if there is none, the first running member.
 pub(super) fn stop_pd_member(view: &ClusterView, lang: Lang) -> Option<Choice> {
     let member = view.pd.running().min_by_key(|member| member.role != MemberRole::Leader)?.id;
     let label = text!(lang, "choice-stop-pd-member", member = member.name());
     Some(Choice::single(label, Kind::Pd, PdCommand::StopMembers(vec![member])))
 }
 
-/// Unsafe recovery without the stopped stores. PD refuses it until they are Disconnected.
+/// The action that runs unsafe recovery to remove the stopped stores. `None` if none is stopped.
 pub(super) fn recover(view: &ClusterView, lang: Lang) -> Option<Choice> {
-    stores(view, Lane::is_stopped)?;
-    let known = stores(view, |lane| lane.is_stopped() && lane.standing != Standing::Unknown);
-    let unnoticed = stores(view, |lane| {
-        lane.is_stopped()
-            && matches!(lane.standing, Standing::Known(StoreStatus::Up | StoreStatus::Offline))
+    if !view.matrix.lanes.iter().any(Lane::is_stopped) {
+        return None;
+    }
+    let mut requests = Vec::new();
+
+    // PD refuses the recovery until it considers the failed stores disconnected.
+    let not_yet_disconnected = stores(view, |store| {
+        store.is_stopped()
+            && matches!(store.standing, Standing::Known(StoreStatus::Up | StoreStatus::Offline))
     });
-    let wait = unnoticed.map(|ids| {
-        Request::Wait(Wait::Until { condition: Condition::Disconnected(ids), at_most_ms: MINUTE })
-    });
-    let command = PdCommand::RemoveFailedStores {
-        auto_detect: known.is_none(),
-        stores: known.unwrap_or_default(),
+    if let Some(ids) = not_yet_disconnected {
+        let condition = Condition::Disconnected(ids);
+        requests.push(Request::Wait(Wait::Until { condition, at_most_ms: MINUTE }));
+    }
+
+    // Name the stopped stores that PD has a record of. If there is none, let PD detect them.
+    let known_to_pd =
+        stores(view, |store| store.is_stopped() && store.standing != Standing::Unknown);
+    requests.push(run(PdCommand::RemoveFailedStores {
+        auto_detect: known_to_pd.is_none(),
+        stores: known_to_pd.unwrap_or_default(),
         timeout_s: None,
         options: sim::RecoveryOptions::default(),
-    };
-    let requests = wait.into_iter().chain([run(command)]).collect();
+    }));
     Some(Choice::new(text!(lang, "choice-recover"), Kind::Recovery, requests))
 }
 
-/// Sets the TiFlash replicas of the tables that have some, or of all tables if none has.
+/// The action that sets the TiFlash replica count of the tables that have TiFlash replicas, or of
+/// all tables if none has.
 pub(super) fn set_tiflash(view: &ClusterView, count: u64, lang: Lang) -> Choice {
-    let none_has = view.headline.tables == 0;
-    let tables = view.tables.iter().filter(|table| none_has || table.is_wanted());
-    let set = |name: &str| run(Command::SetTiflashReplica { table: name.to_owned(), count });
-    let requests = tables.map(|table| set(&table.name)).collect();
+    let no_table_has_tiflash = view.headline.tables == 0;
+    let tables = view.tables.iter().filter(|table| no_table_has_tiflash || table.is_wanted());
+    let requests = tables
+        .map(|table| run(Command::SetTiflashReplica { table: table.name.to_string(), count }))
+        .collect();
     Choice::new(text!(lang, "choice-tiflash", count), Kind::Tiflash, requests)
 }
 
-/// Sets 0 TiFlash replicas and at once as many as fit, as the operator in tikv#18440 did.
+/// The action that sets 0 TiFlash replicas and immediately sets as many as the remaining stores
+/// allow, as the operator in tikv#18440 did.
 pub(super) fn reset_tiflash(view: &ClusterView, lang: Lang) -> Option<Choice> {
-    let wanted = view.tables.iter().map(|table| table.replica_count).max()?;
-    let count = wanted.min(usable(view, Engine::TiFlash));
-    let requests = [0, count].map(|count| set_tiflash(view, count, lang).requests).concat();
-    (0 < count).then(|| Choice::new(text!(lang, "choice-tiflash-again"), Kind::Tiflash, requests))
+    let highest_count = view.tables.iter().map(|table| table.replica_count).max()?;
+    let new_count = highest_count.min(usable(view, Engine::TiFlash));
+    if new_count == 0 {
+        return None;
+    }
+    let requests = [0, new_count].map(|count| set_tiflash(view, count, lang).requests).concat();
+    Some(Choice::new(text!(lang, "choice-tiflash-again"), Kind::Tiflash, requests))
 }
 
-/// Adds stores to the last zone in which a store runs.
+/// The action that adds `count` stores to the last zone that has a running store.
 pub(super) fn add_stores(view: &ClusterView, engine: Engine, count: u64, lang: Lang) -> Choice {
-    let lanes = &view.matrix.lanes;
-    let zone = lanes.iter().rfind(|lane| !lane.is_stopped() && !lane.zone.is_empty());
-    let last = lanes.iter().filter(|lane| lane.engine == engine).map(|lane| lane.store.0).max();
-    let metas = (last.unwrap_or(0) + 1..).map(StoreId).map(|id| StoreMeta {
+    let stores = &view.matrix.lanes;
+    let neighbor = stores.iter().rfind(|store| !store.is_stopped() && !store.zone.is_empty());
+
+    // The new IDs follow the engine's highest ID, skipping those that the other engine uses.
+    let same_engine = stores.iter().filter(|store| store.engine == engine);
+    let highest_id = same_engine.map(|store| store.store.0).max().unwrap_or(0);
+    let free_ids = (highest_id + 1..).map(StoreId).filter(|id| view.matrix.lane(*id).is_none());
+    let new_stores = free_ids.take(count as usize).map(|id| StoreMeta {
         id,
         engine,
         address: StoreMeta::usual_address(id, engine),
-        labels: zone.iter().map(|lane| ("zone".to_owned(), lane.zone.clone())).collect(),
+        labels: neighbor.iter().map(|store| ("zone".to_owned(), store.zone.clone())).collect(),
     });
-    let free = metas.filter(|meta| view.matrix.lane(meta.id).is_none());
+
     let label = text!(lang, "choice-add", count, engine = engine.name());
-    Choice::single(label, Kind::Scale, Command::AddStores(free.take(count as usize).collect()))
+    Choice::single(label, Kind::Scale, Command::AddStores(new_stores.collect()))
 }
 
-/// Rebuilds PD without its store records. Running stores register again when they restart.
+/// The action that rebuilds PD without its store records. It then restarts the running stores, so
+/// that they register again.
 pub(super) fn lose_records(view: &ClusterView, lang: Lang) -> Option<Choice> {
-    let running = stores(view, |lane| !lane.is_stopped()).filter(|_| view.pd.is_serving)?;
+    if !view.pd.is_serving {
+        return None;
+    }
+    let running = stores(view, |store| !store.is_stopped())?;
     let requests = vec![
         run(PdCommand::RecoverPd),
         run(PdCommand::StopPd),
         run(PdCommand::StartPd),
+        // Give PD time to elect a leader.
         Request::Wait(Wait::For(LEASE_MS + SECOND)),
         run(Command::Machine(MachineCommand::Restart(running))),
     ];
     Some(Choice::new(text!(lang, "choice-lose-records"), Kind::Pd, requests))
 }
 
-/// Removes the destroyed learners of a table, or of all tables.
+/// The action that removes the destroyed learners of `table`, or of all tables, from their Regions.
 pub(super) fn remove_dead_learners(
     view: &ClusterView,
     table: Option<TableId>,
     lang: Lang,
 ) -> Option<Choice> {
-    let dead = dead_learners(view).filter(|(row, _)| table.is_none() || row.table_id == table);
-    let mut dead = Vec::from_iter(dead.map(|(row, store)| (row.region, store)));
+    let in_table = dead_learners(view).filter(|(row, _)| table.is_none() || row.table_id == table);
+    let mut learners: Vec<_> = in_table.map(|(row, store)| (row.region, store)).collect();
     // PD runs one operator per Region at a time.
-    dead.dedup_by_key(|(region, _)| *region);
-    if dead.is_empty() {
+    learners.dedup_by_key(|(region, _)| *region);
+    if learners.is_empty() {
         return None;
     }
-    let remove = |(region, store)| run(AddOperator::RemovePeer { region, store });
-    let requests = dead.into_iter().map(remove).collect();
+
+    let remove_peer = |(region, store)| run(AddOperator::RemovePeer { region, store });
+    let requests = learners.into_iter().map(remove_peer).collect();
     let label = text!(lang, "choice-remove-learners");
+    // Only for this cluster: in another one, the same stores may hold working replicas.
     Some(Choice { label, kind: Kind::Region, requests, only: Some(0) })
 }
 
-/// Writes one row. An application cannot do that while TiDB gets no timestamps.
+/// The action that writes one row to a Region. `None` while PD gives TiDB no timestamps, because an
+/// application could not write then.
 pub(super) fn write(view: &ClusterView, region: RegionId, lang: Lang) -> Option<Choice> {
     if !view.pd.gives_timestamps {
         return None;

@@ -1,4 +1,4 @@
-//! The cures of the diagnosis as actions of one click.
+//! Turns the diagnosis's cures (the commands that repair a finding) into one-click actions.
 
 #![warn(clippy::wildcard_enum_match_arm, reason = "cures decide what is run")]
 
@@ -18,36 +18,47 @@ use super::choice::{self, Choice, stores_name};
 use crate::state::findings::Findings;
 use crate::{ClusterView, Lang};
 
-/// Cures also depend on what no finding shows, such as a store that PD has just heard from.
+/// How long cached cures stay valid. They expire because cures also depend on facts that no finding
+/// shows, such as a heartbeat that PD has just received.
 const KEPT_MS: u64 = 10_000;
 
-/// The cures for one cluster. A diagnosis looks at every Region, so they are kept between frames.
+/// The cures for one cluster, cached between frames because a diagnosis looks at every Region.
 #[derive(Default)]
 pub struct Cures {
-    /// The findings that they are for, whether TiUP was at work, and the moment.
-    made_for: Option<(Rc<Findings>, bool, Millis)>,
+    /// `None` before the first update.
+    made_for: Option<CureInputs>,
     all: Vec<PlayableCure>,
 }
 
+/// The state for which the cached cures were computed.
+struct CureInputs {
+    findings: Rc<Findings>,
+    is_tiup_busy: bool,
+    computed_at: Millis,
+}
+
 impl Cures {
-    /// The cures for a cluster that is shown once.
+    /// Computes the cures once, for a caller that keeps no cache.
     pub fn of(cluster: &Cluster, view: &ClusterView) -> Cures {
         let mut cures = Cures::default();
         cures.update(cluster, view);
         cures
     }
 
-    /// Diagnoses again if the findings have changed, or some time has passed.
+    /// Recomputes the cures if the findings or TiUP's activity have changed, or the cache is old.
     pub fn update(&mut self, cluster: &Cluster, view: &ClusterView) {
-        let (now, is_tiup_busy) = (cluster.now(), cluster.tiup().is_busy());
-        let is_current = self.made_for.as_ref().is_some_and(|(findings, was_busy, at)| {
-            (findings, *was_busy) == (&view.findings, is_tiup_busy)
-                && (*at..at.after(KEPT_MS)).contains(&now)
-        });
-        if is_current {
+        let now = cluster.now();
+        let is_tiup_busy = cluster.tiup().is_busy();
+        if let Some(cached) = &self.made_for
+            && cached.findings == view.findings
+            && cached.is_tiup_busy == is_tiup_busy
+            && (cached.computed_at..cached.computed_at.after(KEPT_MS)).contains(&now)
+        {
             return;
         }
-        self.made_for = Some((Rc::clone(&view.findings), is_tiup_busy, now));
+
+        let findings = Rc::clone(&view.findings);
+        self.made_for = Some(CureInputs { findings, is_tiup_busy, computed_at: now });
         self.all.clear();
         if !view.findings.faults.is_empty() {
             self.all = playable_cures(cluster, Stopped::Return);
@@ -56,46 +67,51 @@ impl Cures {
 
     /// Whether TiUP is carrying out a command.
     pub(super) fn is_under_way(&self) -> bool {
-        self.made_for.as_ref().is_some_and(|(_, is_tiup_busy, _)| *is_tiup_busy)
+        self.made_for.as_ref().is_some_and(|inputs| inputs.is_tiup_busy)
     }
 
-    /// The cures that `is_meant` accepts, the most urgent first.
+    /// The actions for the cures that satisfy `predicate`, the most urgent first.
     pub(super) fn choices(
         &self,
         view: &ClusterView,
-        is_meant: fn(&PlayableCure) -> bool,
+        predicate: fn(&PlayableCure) -> bool,
         lang: Lang,
     ) -> Vec<Choice> {
-        self.all.iter().filter(|it| is_meant(it)).map(|it| choice(it, view, lang)).collect()
+        let matching = self.all.iter().filter(|cure| predicate(cure));
+        matching.map(|cure| action_for_cure(cure, view, lang)).collect()
     }
 }
 
-fn choice(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> Choice {
-    // The picture shows the waits at the end, and they would hold up the visitor's next action.
+/// The one-click action that carries out a cure.
+fn action_for_cure(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> Choice {
+    // Drop the final waits: the picture shows the progress, and they would delay the next action.
     let mut requests = cure.requests.clone();
     while let Some(Request::Wait(_)) = requests.last() {
         requests.pop();
     }
 
-    // `add store` is the simulation's short form of a scale-out, and needs no host names. The next
-    // diagnosis brings the rest of the cure.
-    let mut steps = cure.steps.iter().filter(|it| !matches!(it.task(), Some(Task::Remove { .. })));
+    // If the cure begins with a scale-out, only add the stores, which needs no host names in the
+    // simulation. The next diagnosis offers the rest of the cure.
+    let mut steps =
+        cure.steps.iter().filter(|step| !matches!(step.task(), Some(Task::Remove { .. })));
     if let Some(PlannedCommand::DescribeStores(stores)) = steps.next() {
         let engine = stores[0].engine;
         let count = stores.iter().filter(|store| store.engine == engine).count();
         return choice::add_stores(view, engine, count as u64, lang);
     }
+
     let (label, kind) = label(cure, view, lang);
     Choice::new(label, kind, requests)
 }
 
-/// The words on the button, after the first command.
+/// The button label and the action kind for a cure, chosen by the cure's first command.
 #[expect(clippy::wildcard_enum_match_arm, reason = "rare cures share a label")]
 fn label(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> (String, Kind) {
     let name = |ids: &[_]| stores_name(view, ids, lang);
     if cure.steps.iter().any(|step| matches!(step.task(), Some(Task::Reload(..)))) {
         return (text!(lang, "choice-reload"), Kind::Switch);
     }
+
     let mut commands = cure.requests.iter().filter_map(|request| match request {
         Request::Command(command) => Some(command),
         Request::Query(_) | Request::Wait(_) => None,

@@ -1,4 +1,4 @@
-//! The name of an action, for the time line and for a headline that it has caused.
+//! Names an action that the user has taken, for the timeline and for the narrator's headline.
 
 use sim::command::MachineCommand;
 use sim::{AddOperator, ClientRequest, Command, PdCommand, StoreId, TikvTest};
@@ -7,14 +7,17 @@ use text::text;
 use super::choice::stores_name;
 use crate::{ClusterView, Lang};
 
-/// An action in a few words, from its commands.
+/// A short label for the action that consists of `commands`, such as `TiKV 1 stopped`. The last
+/// command decides the label. `None` if there are no commands.
 pub fn action_label(commands: &[&Command], view: &ClusterView, lang: Lang) -> Option<String> {
+    // Rebuilding PD takes several commands, and the last one does not describe it.
     if commands.contains(&&Command::Pd(PdCommand::RecoverPd)) {
         return Some(match commands.last()? {
             Command::Machine(MachineCommand::Restart(_)) => text!(lang, "did-lose-records-restart"),
             _ => text!(lang, "did-lose-records"),
         });
     }
+
     let name = |ids: &[StoreId]| stores_name(view, ids, lang);
     Some(match commands.last()? {
         Command::StopStores(ids) => text!(lang, "did-stop", stores = name(ids)),
@@ -63,6 +66,7 @@ pub fn action_label(commands: &[&Command], view: &ClusterView, lang: Lang) -> Op
     })
 }
 
+/// Names PD members by their IDs.
 fn members(ids: &[sim::PdMemberId]) -> String {
     format!("PD {}", commands::words::List(ids))
 }

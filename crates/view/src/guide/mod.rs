@@ -1,5 +1,10 @@
-//! What leads a newcomer through a live cluster: a verdict, a narrator, and what to do next. All of
-//! it is derived from the cluster's state and events, so it holds after any order of actions.
+//! Guides a newcomer through free play, where the user acts on a live cluster without a script.
+//!
+//! [`Verdict`] judges the cluster's health, and [`Narration`] puts it into words. The action bar
+//! and the menus offer quick actions, each of which takes one click, and [`Suggestion`] picks the
+//! one to try next. [`Awaited`] and [`Highlight`] tell the page when to let time run and when to
+//! pause. All are derived from the cluster's state and events, so they hold after any order of
+//! actions. Start reading at `verdict.rs`.
 
 mod allowed;
 mod awaited;

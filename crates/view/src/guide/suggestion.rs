@@ -1,5 +1,6 @@
-//! The one action that free play suggests next: a cure of the diagnosis, or a way to break the
-//! cluster.
+//! Picks the action that free play suggests next: a cure from the diagnosis, or the next step
+//! towards the bug of tikv#18440. Those steps are to stop stores until Regions lose their majority,
+//! to run unsafe recovery, and to set the TiFlash replicas again.
 
 use commands::Request;
 use diagnosis::simulated::PlayableCure;
@@ -18,123 +19,167 @@ pub enum Suggestion {
     Do(Choice),
     /// Nothing yet: the last action is still taking effect.
     Watch,
-    /// Nothing is left to show.
+    /// Nothing is left to show, so the user may reset the cluster.
     StartOver,
 }
 
+/// Builds one step towards the bug, or returns `None` if the cluster is not ready for that step.
 type Rule = fn(&ClusterView, Lang) -> Option<Choice>;
 
 impl Suggestion {
-    /// The suggestion for clusters that get the same commands, each with its `cures`. While they
-    /// are `busy` with elections or new replicas, only urgent actions are suggested. A command that
-    /// was just `refused` is not suggested again.
+    /// The suggestion for clusters that receive the same commands. `cures` has an entry for each
+    /// view. While the clusters are busy with elections or new replicas (`is_busy`), only urgent
+    /// actions are suggested. Requests that were just `refused` are not suggested again.
     pub fn of(
         views: &[&ClusterView],
         cures: &[Cures],
         allowed: Allowed,
-        busy: bool,
+        is_busy: bool,
         refused: &[&Request],
         lang: Lang,
     ) -> Suggestion {
-        let is_possible = |choice: &Choice| {
-            allowed.has(choice.kind) && !choice.requests.iter().any(|it| refused.contains(&it))
-        };
-        let breaking = |rules: &[Rule]| {
-            let apply = |rule: &Rule| views.iter().find_map(|view| rule(view, lang));
-            rules.iter().filter_map(apply).find(is_possible)
-        };
-        let cure = |is_meant: fn(&PlayableCure) -> bool| {
-            let of_each =
-                views.iter().zip(cures).map(|(view, it)| it.choices(view, is_meant, lang));
-            first_cure(&Vec::from_iter(of_each), is_possible)
-        };
         if views.iter().all(|view| Verdict::of(view).is_hopeless()) {
             return Suggestion::StartOver;
         }
         if cures.iter().any(Cures::is_under_way) {
             return Suggestion::Watch;
         }
+        let candidates = Candidates { views, cures, allowed, refused, lang };
 
-        // Stopped stores stay stopped for now: they are the way to the bug.
-        if let Some(choice) = cure(|it| it.restores() && !starts_stores(it)) {
-            return Suggestion::Do(choice);
+        // Restore service first, but leave stopped stores stopped: they are the way to the bug.
+        if let Some(action) = candidates.first_cure(|cure| cure.restores() && !starts_stores(cure))
+        {
+            return Suggestion::Do(action);
         }
         if views.iter().any(|view| view.is_recovering() || !view.pd.is_serving) {
-            return if busy { Suggestion::Watch } else { Suggestion::StartOver };
-        }
-        let next = breaking(&[recover, fail_zone, stop_store])
-            .or_else(|| cure(PlayableCure::restores))
-            .or_else(|| breaking(&[set_tiflash]));
-        if let Some(choice) = next {
-            return Suggestion::Do(choice);
+            return if is_busy { Suggestion::Watch } else { Suggestion::StartOver };
         }
 
-        // Dead learners never go by themselves, so there is nothing to watch first.
-        if let Some(choice) = cure(|it| it.code == Code::DeadLearner) {
-            let is_removing = views.iter().any(|view| !view.pd.operators.is_empty());
-            // After a recovery, PD refuses an operator until the Region's leader has reported.
-            let mut rows = views.iter().flat_map(|view| view.matrix.rows.iter());
-            let is_unreported = rows.any(|row| row.dead > 0 && row.pd_leader.is_none());
-            let must_wait = busy && (is_removing || is_unreported);
-            return if must_wait { Suggestion::Watch } else { Suggestion::Do(choice) };
+        let next_action = candidates
+            .first_step(&[recover, fail_zone, stop_store])
+            .or_else(|| candidates.first_cure(PlayableCure::restores))
+            .or_else(|| candidates.first_step(&[set_tiflash]));
+        if let Some(action) = next_action {
+            return Suggestion::Do(action);
         }
-        if busy {
+
+        // Dead learners never go away by themselves, so their cure is suggested even while busy.
+        if let Some(action) = candidates.first_cure(|cure| cure.code == Code::DeadLearner) {
+            let must_wait = is_busy && views.iter().any(|view| must_wait_to_remove_learners(view));
+            return if must_wait { Suggestion::Watch } else { Suggestion::Do(action) };
+        }
+        if is_busy {
             return Suggestion::Watch;
         }
-        cure(|_| true).map_or(Suggestion::StartOver, Suggestion::Do)
+        candidates.first_cure(|_| true).map_or(Suggestion::StartOver, Suggestion::Do)
     }
 }
 
-/// The first possible one among the cures of each cluster. Unless all of them need it, it is only
-/// for its own: in another cluster, the same commands could remove working replicas.
-fn first_cure(of_each: &[Vec<Choice>], is_possible: impl Fn(&Choice) -> bool) -> Option<Choice> {
-    of_each.iter().enumerate().find_map(|(at, choices)| {
-        let choice = choices.iter().find(|choice| is_possible(choice))?;
-        let is_common = of_each.iter().all(|others| others.contains(choice));
-        Some(Choice { only: if is_common { None } else { Some(at) }, ..choice.clone() })
-    })
+/// Finds actions that can be suggested for the clusters on screen.
+struct Candidates<'a> {
+    views: &'a [&'a ClusterView],
+    /// One entry for each view.
+    cures: &'a [Cures],
+    allowed: Allowed,
+    /// Requests that a cluster has just refused.
+    refused: &'a [&'a Request],
+    lang: Lang,
 }
 
+impl Candidates<'_> {
+    /// Whether the action is allowed, and contains no request that was just refused.
+    fn is_possible(&self, action: &Choice) -> bool {
+        self.allowed.has(action.kind)
+            && !action.requests.iter().any(|request| self.refused.contains(&request))
+    }
+
+    /// The first of the `steps` towards the bug that applies to some cluster and is possible.
+    fn first_step(&self, steps: &[Rule]) -> Option<Choice> {
+        let build = |step: &Rule| self.views.iter().find_map(|view| step(view, self.lang));
+        steps.iter().filter_map(build).find(|action| self.is_possible(action))
+    }
+
+    /// The first possible cure that satisfies `predicate`, in any cluster.
+    fn first_cure(&self, predicate: fn(&PlayableCure) -> bool) -> Option<Choice> {
+        let clusters = self.views.iter().zip(self.cures);
+        let actions_by_cluster: Vec<Vec<Choice>> =
+            clusters.map(|(view, cures)| cures.choices(view, predicate, self.lang)).collect();
+
+        for (cluster_index, actions) in actions_by_cluster.iter().enumerate() {
+            let Some(action) = actions.iter().find(|action| self.is_possible(action)) else {
+                continue;
+            };
+            // Unless all clusters need the cure, apply it only to this one. In another cluster the
+            // same commands could remove working replicas.
+            let is_needed_by_all = actions_by_cluster.iter().all(|others| others.contains(action));
+            let only = if is_needed_by_all { None } else { Some(cluster_index) };
+            return Some(Choice { only, ..action.clone() });
+        }
+        None
+    }
+}
+
+/// Whether it is too early to remove dead learners: PD is still running an operator, or would
+/// refuse a new one because the Region's leader has not reported since the recovery.
+fn must_wait_to_remove_learners(view: &ClusterView) -> bool {
+    !view.pd.operators.is_empty()
+        || view.matrix.rows.iter().any(|row| row.dead > 0 && row.pd_leader.is_none())
+}
+
+/// Whether a cure would bring stopped stores back.
 fn starts_stores(cure: &PlayableCure) -> bool {
     matches!(cure.code, Code::NoMajority | Code::StoreDown) && !cure.steps.is_empty()
 }
 
+/// Whether every Region has a majority of its voters.
 fn has_majorities(view: &ClusterView) -> bool {
     view.matrix.rows.iter().all(|row| view.matrix.can_elect(row))
 }
 
-/// Whether the cluster has yet to lose a majority or a store.
+/// Whether no store is gone for good, and no Region has lost its majority.
 fn is_intact(view: &ClusterView) -> bool {
     !view.matrix.lanes.iter().any(Lane::is_gone) && has_majorities(view)
 }
 
+/// Unsafe recovery, if a Region has lost its majority and a TiKV store survives.
 fn recover(view: &ClusterView, lang: Lang) -> Option<Choice> {
-    let can_help = !has_majorities(view) && 0 < usable(view, Engine::TiKv);
-    choice::recover(view, lang).filter(|_| can_help)
-}
-
-/// The first zone, if the cluster has two and the other one is whole.
-fn fail_zone(view: &ClusterView, lang: Lang) -> Option<Choice> {
-    let [(zone, _), _] = view.matrix.zones()[..] else { return None };
-    let is_rest_whole = stores(view, |lane| lane.zone != zone && lane.is_stopped()).is_none();
-    choice::fail_zone(view, zone, lang).filter(|_| is_rest_whole && is_intact(view))
-}
-
-/// One TiKV store after the other, until a majority is lost.
-fn stop_store(view: &ClusterView, lang: Lang) -> Option<Choice> {
-    if let [_, (second, _)] = view.matrix.zones()[..]
-        && stores(view, |lane| lane.zone == second && lane.is_stopped()).is_some()
-    {
-        // That zone has to survive the failure of the first, so its stores are started first.
+    if has_majorities(view) || usable(view, Engine::TiKv) == 0 {
         return None;
     }
-    let running = stores(view, |lane| lane.engine == Engine::TiKv && !lane.is_stopped())?;
-    (1 < running.len() && is_intact(view)).then(|| choice::stop(view, vec![running[0]], lang))
+    choice::recover(view, lang)
 }
 
-/// The step with which the operator in tikv#18440 met the bug.
+/// Fails the first zone of an intact cluster with two zones, if all other stores are running.
+fn fail_zone(view: &ClusterView, lang: Lang) -> Option<Choice> {
+    let [(first_zone, _), _] = view.matrix.zones()[..] else { return None };
+    let has_stopped_store_elsewhere =
+        view.matrix.lanes.iter().any(|store| store.zone != first_zone && store.is_stopped());
+    if has_stopped_store_elsewhere || !is_intact(view) {
+        return None;
+    }
+    choice::fail_zone(view, first_zone, lang)
+}
+
+/// Stops the next TiKV store, as long as no majority is lost and another TiKV store keeps running.
+fn stop_store(view: &ClusterView, lang: Lang) -> Option<Choice> {
+    // The second of two zones must survive the failure of the first, so its stopped stores have to
+    // be started before any more are stopped.
+    if let [_, (second_zone, _)] = view.matrix.zones()[..]
+        && view.matrix.lanes.iter().any(|store| store.zone == second_zone && store.is_stopped())
+    {
+        return None;
+    }
+    let running = stores(view, |store| store.engine == Engine::TiKv && !store.is_stopped())?;
+    (running.len() > 1 && is_intact(view)).then(|| choice::stop(view, vec![running[0]], lang))
+}
+
+/// Resets the TiFlash replicas if a table wants more than the remaining TiFlash stores can hold.
+/// With this step the operator in tikv#18440 ran into the bug.
 fn set_tiflash(view: &ClusterView, lang: Lang) -> Option<Choice> {
-    let left = stores(view, |lane| lane.engine == Engine::TiFlash && !lane.is_gone())?.len();
+    let remaining = stores(view, |store| store.engine == Engine::TiFlash && !store.is_gone())?;
     let mut counts = view.tables.iter().map(|table| table.held.unwrap_or(table.replica_count));
-    choice::reset_tiflash(view, lang).filter(|_| counts.any(|count| (left as u64) < count))
+    if !counts.any(|count| count > remaining.len() as u64) {
+        return None;
+    }
+    choice::reset_tiflash(view, lang)
 }

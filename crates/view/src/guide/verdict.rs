@@ -1,6 +1,6 @@
-//! The verdict on a cluster in words, with the finding that it leads with. The rules of the
-//! diagnosis have judged the cluster; here their first finding gets the details that it is told
-//! with.
+//! The verdict on a cluster: its health, and the leading finding, which is the one that the screen
+//! reports. The diagnosis produces the findings. This module picks the leading one, adds the
+//! details that its text needs, and puts it into words.
 
 use std::rc::Rc;
 
@@ -12,10 +12,10 @@ use text::text;
 
 use super::choice::usable;
 use crate::state::cluster_view::{Condition, RegionRow, TableRow};
-use crate::state::findings::FindingRow;
+use crate::state::findings::{FindingRow, Findings};
 use crate::{ClusterView, Lang};
 
-/// A verdict as the word on the screen.
+/// The word that the screen shows for a cluster's health.
 pub fn health_text(health: Health, lang: Lang) -> &'static str {
     lang.text(match health {
         Health::Healthy => "verdict-healthy",
@@ -25,6 +25,7 @@ pub fn health_text(health: Health, lang: Lang) -> &'static str {
     })
 }
 
+/// A cluster's health, its data loss, and its most important finding.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Verdict {
     pub health: Health,
@@ -35,58 +36,99 @@ pub struct Verdict {
     pub(super) leading: Trouble,
 }
 
-/// The leading finding. `region` and `store` name its first case.
+/// The leading finding, with the details that its text needs. If the finding concerns several
+/// Regions or stores, `region` and `store` name the first.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Trouble {
+    /// No TiKV store can bring its data back.
     Hopeless,
     Recovering,
-    NoMajority { count: usize, region: RegionId },
-    NoLeader { count: usize, region: RegionId },
-    NoSpace { count: usize },
+    NoMajority {
+        count: usize,
+        region: RegionId,
+    },
+    NoLeader {
+        count: usize,
+        region: RegionId,
+    },
+    NoSpace {
+        count: usize,
+    },
     DiskFull(StoreId),
     LowSpace(StoreId),
+    /// Some rows belong to no Region.
     Gap,
     PdSilent,
     Unregistered(StoreId),
-    DeadLearners { tables: Vec<Rc<str>>, region: RegionId, store: StoreId },
-    TiflashMissing { tables: Vec<Rc<str>>, first: TableId, shortage: Shortage },
-    FewReplicas { count: u64, wanted: u64, region: Option<RegionId> },
-    DeadMembers { count: usize },
-    StoppedMembers { count: usize },
+    DeadLearners {
+        tables: Vec<Rc<str>>,
+        region: RegionId,
+        store: StoreId,
+    },
+    TiflashMissing {
+        tables: Vec<Rc<str>>,
+        first: TableId,
+        shortage: Shortage,
+    },
+    FewReplicas {
+        count: u64,
+        wanted: u64,
+        region: Option<RegionId>,
+    },
+    DeadMembers {
+        count: usize,
+    },
+    StoppedMembers {
+        count: usize,
+    },
     Offline(StoreId),
     OutOfService(StoreId),
     Cut,
-    Behind { count: usize },
-    Lookups { from: StoreId, to: StoreId },
-    Unreported { count: usize },
+    Behind {
+        count: usize,
+    },
+    Lookups {
+        from: StoreId,
+        to: StoreId,
+    },
+    Unreported {
+        count: usize,
+    },
+    /// A finding that is reported by its name alone.
     Other(Code),
     None,
 }
 
-/// What is known about TiFlash replicas that are not ready.
+/// Why, or how far, the TiFlash replicas of some tables are not ready.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Shortage {
-    FewStores { count: u64, wanted: u64 },
+    /// Only `count` TiFlash stores are usable for `wanted` replicas.
+    FewStores {
+        count: u64,
+        wanted: u64,
+    },
+    /// PD is creating all the missing replicas.
     Coming,
+    /// Each of the tables has some progress.
     Partial,
     Missing,
 }
 
 impl Verdict {
     pub fn of(view: &ClusterView) -> Verdict {
-        let findings = &view.findings;
-        let last_replica =
-            findings.get(Code::FewReplicas).filter(|it| matches!(it.voters, Some((1, _))));
-        let first = findings.faults.first();
-        let first = first.filter(|it| outranks_last_replica(it.code)).or(last_replica).or(first);
-        let health = findings.health;
-        let leading = match first {
-            _ if is_hopeless(view) => Trouble::Hopeless,
-            Some(row) => told(view, row).unwrap_or(Trouble::Other(row.code)),
-            None => Trouble::None,
+        let leading = if is_hopeless(view) {
+            Trouble::Hopeless
+        } else if let Some(finding) = most_important_finding(&view.findings) {
+            told(view, finding).unwrap_or(Trouble::Other(finding.code))
+        } else {
+            Trouble::None
         };
-        let emptied_regions = view.affected.iter().map(|table| table.empty_regions).sum();
-        Verdict { health, lost_writes: view.headline.lost, emptied_regions, leading }
+        Verdict {
+            health: view.findings.health,
+            lost_writes: view.headline.lost,
+            emptied_regions: view.affected.iter().map(|table| table.empty_regions).sum(),
+            leading,
+        }
     }
 
     /// The leading finding, as a clause without a full stop.
@@ -148,18 +190,34 @@ impl Verdict {
         matches!(self.leading, Trouble::NoLeader { .. })
     }
 
-    /// The data that is lost, if any is.
+    /// Describes the lost writes and the Regions that were recreated empty. `None` if no data is
+    /// lost.
     pub fn losses(&self, lang: Lang) -> Option<String> {
-        let (writes, regions) = (self.lost_writes, self.emptied_regions);
-        let writes = (0 < writes).then(|| text!(lang, "verdict-lost", count = writes));
-        let regions = (0 < regions).then(|| text!(lang, "verdict-emptied", count = regions));
-        let losses: Vec<String> = writes.into_iter().chain(regions).collect();
+        let mut losses = Vec::new();
+        if self.lost_writes > 0 {
+            losses.push(text!(lang, "verdict-lost", count = self.lost_writes));
+        }
+        if self.emptied_regions > 0 {
+            losses.push(text!(lang, "verdict-emptied", count = self.emptied_regions));
+        }
         (!losses.is_empty()).then(|| lang.list(&losses))
     }
 }
 
-/// Whether a finding matters more than a Region's last replica: an outage, or trouble with a
-/// recovery, with PD or with TiFlash.
+/// The finding to report. That is the diagnosis's first one, except that a Region with only one
+/// voter left takes precedence over minor findings.
+fn most_important_finding(findings: &Findings) -> Option<&FindingRow> {
+    let first = findings.faults.first();
+    if first.is_some_and(|finding| outranks_last_replica(finding.code)) {
+        return first;
+    }
+    let few_replicas = findings.get(Code::FewReplicas);
+    let last_replica = few_replicas.filter(|finding| matches!(finding.voters, Some((1, _))));
+    last_replica.or(first)
+}
+
+/// Whether a finding matters more than a Region that has only one replica left: an outage, or a
+/// problem with a recovery, with PD or with TiFlash.
 fn outranks_last_replica(code: Code) -> bool {
     code.severity() == Severity::Unavailable
         || matches!(
@@ -177,8 +235,8 @@ fn outranks_last_replica(code: Code) -> bool {
 
 /// Whether every TiKV store has lost its disk, or is stopped and removed from the cluster for good.
 fn is_hopeless(view: &ClusterView) -> bool {
-    let mut stores = view.matrix.lanes.iter().filter(|lane| lane.engine == Engine::TiKv);
-    stores.all(|lane| lane.is_stopped() && (lane.has_lost_disk || !lane.can_return()))
+    let mut stores = view.matrix.lanes.iter().filter(|store| store.engine == Engine::TiKv);
+    stores.all(|store| store.is_stopped() && (store.has_lost_disk || !store.can_return()))
 }
 
 /// A table's name without its database, as the picture shows it.
@@ -186,7 +244,7 @@ pub(super) fn short_name(table: &str) -> &str {
     table.split_once('.').map_or(table, |(_, name)| name)
 }
 
-/// Up to two tables by name, more by their number.
+/// Lists one or two tables by name. More tables are only counted.
 pub(super) fn table_names(tables: &[Rc<str>], lang: Lang) -> String {
     match tables.len() {
         ..=2 => lang.list(&Vec::from_iter(tables.iter().map(|name| short_name(name).to_owned()))),
@@ -194,11 +252,14 @@ pub(super) fn table_names(tables: &[Rc<str>], lang: Lang) -> String {
     }
 }
 
-/// A finding with the details that it is told with; `None` if its name has to do.
+/// Adds the details that a finding's text needs, such as a count or the first store. `None` if the
+/// finding has no text of its own or the details are missing; it is then reported by its name.
 fn told(view: &ClusterView, row: &FindingRow) -> Option<Trouble> {
-    let (count, store) = (row.regions, row.stores.first().copied());
+    let count = row.regions;
+    let store = row.stores.first().copied();
     let tables = || view.tables.iter().filter(|table| row.tables.contains(&table.id));
     let names = || tables().map(|table| table.name.clone()).collect();
+
     Some(match row.code {
         Code::RecoveryHangs | Code::RecoveryRunning => Trouble::Recovering,
         Code::NoMajority => Trouble::NoMajority { count, region: row.region? },
@@ -219,11 +280,10 @@ fn told(view: &ClusterView, row: &FindingRow) -> Option<Trouble> {
         Code::RegionUnreported => Trouble::Unreported { count },
         Code::DiskFull => Trouble::DiskFull(store?),
         Code::LowSpace => Trouble::LowSpace(store?),
-        Code::FewReplicas => row.voters.map(|(count, wanted)| Trouble::FewReplicas {
-            count,
-            wanted,
-            region: row.region,
-        })?,
+        Code::FewReplicas => {
+            let (count, wanted) = row.voters?;
+            Trouble::FewReplicas { count, wanted, region: row.region }
+        }
         Code::StoreDown | Code::DeadPeer if view.headline.dead_peers > 0 => {
             let count = view.headline.dead_peers;
             match view.findings.get(Code::DeadPeer) {
@@ -235,10 +295,10 @@ fn told(view: &ClusterView, row: &FindingRow) -> Option<Trouble> {
         Code::DownPeer | Code::SnapshotCanceled | Code::PendingPeer => Trouble::Behind { count },
         Code::OfflineAtRisk | Code::StoreOffline => Trouble::Offline(store?),
         Code::NetworkFault => Trouble::Cut,
-        Code::StoreBlacklisted | Code::AddressLookup => view
-            .matrix
-            .failing_lookup()
-            .map(|arc| Trouble::Lookups { from: arc.from, to: arc.to })?,
+        Code::StoreBlacklisted | Code::AddressLookup => {
+            let lookup = view.matrix.failing_lookup()?;
+            Trouble::Lookups { from: lookup.from, to: lookup.to }
+        }
         _ => return None,
     })
 }
@@ -246,41 +306,43 @@ fn told(view: &ClusterView, row: &FindingRow) -> Option<Trouble> {
 /// Learners that a Region lists on a running TiFlash store, although that store has destroyed them.
 pub(super) fn dead_learners(view: &ClusterView) -> impl Iterator<Item = (&RegionRow, StoreId)> {
     view.matrix.rows.iter().flat_map(|row| {
-        let dead = view.matrix.members(row).filter(|(cell, lane)| {
-            lane.engine == Engine::TiFlash && !lane.is_stopped() && cell.is_destroyed()
+        let dead = view.matrix.members(row).filter(|(cell, store)| {
+            store.engine == Engine::TiFlash && !store.is_stopped() && cell.is_destroyed()
         });
-        dead.map(move |(_, lane)| (&**row, lane.store))
+        dead.map(move |(_, store)| (&**row, store.store))
     })
 }
 
+/// Classifies the state of `tables`, whose TiFlash replicas are not ready. `None` without tables.
 fn shortage<'a>(
     view: &ClusterView,
-    mut missing: impl Iterator<Item = &'a TableRow> + Clone,
+    mut tables: impl Iterator<Item = &'a TableRow> + Clone,
 ) -> Option<Shortage> {
-    let count = usable(view, Engine::TiFlash);
-    let wanted = missing.clone().map(|table| table.replica_count).min()?;
-    Some(if count < wanted {
-        Shortage::FewStores { count, wanted }
-    } else if missing.clone().all(|table| is_coming(view, table)) {
+    let tiflash_stores = usable(view, Engine::TiFlash);
+    let fewest_wanted = tables.clone().map(|table| table.replica_count).min()?;
+    Some(if tiflash_stores < fewest_wanted {
+        Shortage::FewStores { count: tiflash_stores, wanted: fewest_wanted }
+    } else if tables.clone().all(|table| is_coming(view, table)) {
         Shortage::Coming
-    } else if missing.all(|table| 0 < table.progress_bp) {
+    } else if tables.all(|table| table.progress_bp > 0) {
         Shortage::Partial
     } else {
         Shortage::Missing
     })
 }
 
-/// Whether each Region that counts as short of a TiFlash replica is getting it, or already has it.
+/// Whether all of a table's missing TiFlash replicas are on their way: each Region that lacks one
+/// already has enough learners on running TiFlash stores, healthy or being set up by an operator.
 fn is_coming(view: &ClusterView, table: &TableRow) -> bool {
-    let is_served = |row: &Rc<RegionRow>| {
+    let has_enough_learners = |row: &Rc<RegionRow>| {
         let has_operator = view.pd.operators.iter().any(|operator| operator.region == row.region);
-        let learners = view.matrix.members(row).filter(|(cell, lane)| {
+        let learners = view.matrix.members(row).filter(|(cell, store)| {
             let is_working = has_operator || cell.condition == Condition::Well;
-            lane.engine == Engine::TiFlash && !lane.is_stopped() && is_working
+            store.engine == Engine::TiFlash && !store.is_stopped() && is_working
         });
-        table.replica_count <= learners.count() as u64
+        learners.count() as u64 >= table.replica_count
     };
-    let mut short =
+    let mut lacking_regions =
         view.matrix.rows.iter().filter(|row| row.short && row.table_id == Some(table.id));
-    table.held.is_none() && short.all(is_served)
+    table.held.is_none() && lacking_regions.all(has_enough_learners)
 }

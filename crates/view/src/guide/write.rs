@@ -1,4 +1,4 @@
-//! One write, followed from the leader's log to its commit.
+//! Follows a row that the user has written, from the leader's Raft log to its commit.
 
 use sim::region::PeerRole;
 use sim::{Cluster, Millis, RegionId};
@@ -10,7 +10,7 @@ use crate::Lang;
 /// A write that a leader has appended to its log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Write {
-    /// When it was appended.
+    /// When the leader appended the entry.
     pub at: Millis,
     region: RegionId,
     term: u64,
@@ -18,21 +18,23 @@ pub struct Write {
 }
 
 impl Write {
-    /// The last entry of a Region's leader, right after a write.
+    /// Tracks the last log entry of a Region's leader. Call this right after a write.
     pub fn last(cluster: &Cluster, region: RegionId) -> Option<Write> {
         let leader = cluster.leader_of(region)?;
         Some(Write { at: cluster.now(), region, term: leader.term(), index: leader.last_index() })
     }
 
-    /// How far the write is. `None` once another leader may have replaced the entry.
+    /// Says whether the write is only appended or already committed. `None` once the Region has no
+    /// leader in the write's term, because a new leader may have replaced the entry.
     pub fn sentence(&self, cluster: &Cluster, lang: Lang) -> Option<Sentence> {
         let leader = cluster.leader_of(self.region).filter(|leader| leader.term() == self.term)?;
-        let (index, store) = (self.index, leader.store());
-        let learners =
-            leader.region().peers.iter().filter(|it| it.role == PeerRole::Learner).count();
-        let text = match index <= leader.commit_index() {
-            true => text!(lang, "now-committed", index, learners),
-            false => text!(lang, "now-appended", index, store),
+        let index = self.index;
+        let text = if leader.commit_index() >= index {
+            let peers = leader.region().peers.iter();
+            let learners = peers.filter(|peer| peer.role == PeerRole::Learner).count();
+            text!(lang, "now-committed", index, learners)
+        } else {
+            text!(lang, "now-appended", index, store = leader.store())
         };
         Some(Sentence { text, why: None })
     }

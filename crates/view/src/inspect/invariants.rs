@@ -1,4 +1,4 @@
-//! Every invariant by name, whether it holds, and what witnesses that it does not.
+//! The Invariants tab: whether each invariant holds and, if not, where it is violated.
 
 use sim::Cluster;
 use sim::invariants::{self, Broken, Invariant, Kind};
@@ -14,31 +14,34 @@ pub(super) fn blocks(cluster: &Cluster, lang: Lang) -> Vec<Block> {
     vec![safety, of_kind(Kind::Liveness, "inspect-liveness", &unmet, lang)]
 }
 
-fn of_kind(kind: Kind, heading: &'static str, broken: &[Broken], lang: Lang) -> Block {
-    let mut block = Block::new(lang.text(heading));
-    let (sign, tone) = match kind {
+/// The block with a row for each invariant of one `kind`. A violated invariant shows its first
+/// violation, and the number of further ones.
+fn of_kind(kind: Kind, heading_key: &'static str, violations: &[Broken], lang: Lang) -> Block {
+    let mut block = Block::new(lang.text(heading_key));
+    // A safety violation is final, but a liveness condition may still come true.
+    let (violated_key, violated_tone) = match kind {
         Kind::Safety => ("inspect-broken", Tone::Bad),
         Kind::Liveness => ("inspect-not-now", Tone::Busy),
     };
+
     for invariant in invariants::ALL.into_iter().filter(|invariant| invariant.kind() == kind) {
-        let mut against = broken.iter().filter(|broken| broken.invariant == invariant);
-        let first = against.next();
-        let held = format!("{} · {}", lang.text("inspect-holds"), invariant.source());
-        let value = match first {
-            None => toned(held, Tone::Good),
-            Some(found) => {
-                let mut text = format!("{}{}", lang.text(sign), place(found));
-                if let more @ 1.. = against.count() {
-                    text.push_str(&format!(" (+{more})"));
-                }
-                toned(format!("{text} · {}", invariant.source()), tone)
-            }
+        let label = lang.text(name(invariant));
+        let source = invariant.source();
+        let mut matching = violations.iter().filter(|violation| violation.invariant == invariant);
+        let Some(first) = matching.next() else {
+            let text = format!("{} · {source}", lang.text("inspect-holds"));
+            block.fact(label, toned(text, Tone::Good));
+            continue;
         };
-        let row = block.fact(lang.text(name(invariant)), value);
-        if let Some(found) = first {
-            row.thing = witness(found);
-            row.why = question(found);
+
+        let mut text = format!("{}{}", lang.text(violated_key), place(first));
+        let more = matching.count();
+        if more > 0 {
+            text.push_str(&format!(" (+{more})"));
         }
+        let row = block.fact(label, toned(format!("{text} · {source}"), violated_tone));
+        row.thing = witness(first);
+        row.why = question(first);
     }
     if block.rows.is_empty() {
         block.fact("–", plain("–"));
@@ -46,16 +49,16 @@ fn of_kind(kind: Kind, heading: &'static str, broken: &[Broken], lang: Lang) -> 
     block
 }
 
-/// Where it is broken, as far as it is in one place.
-fn place(broken: &Broken) -> String {
-    let region = broken.region.map(|region| format!(" · Region {region}"));
-    let store = broken.store.map(|store| format!(" · store {store}"));
+/// The Region and the store of a violation, as far as it names them: ` · Region 4 · store 1`.
+fn place(violation: &Broken) -> String {
+    let region = violation.region.map(|region| format!(" · Region {region}"));
+    let store = violation.store.map(|store| format!(" · store {store}"));
     [region, store].into_iter().flatten().collect()
 }
 
-/// The thing that shows it.
-fn witness(broken: &Broken) -> Option<EntityRef> {
-    match (broken.region, broken.store) {
+/// The part of the cluster in which the violation occurred.
+fn witness(violation: &Broken) -> Option<EntityRef> {
+    match (violation.region, violation.store) {
         (Some(region), Some(store)) => Some(EntityRef::Peer(region, store)),
         (Some(region), None) => Some(EntityRef::Region(region)),
         (None, Some(store)) => Some(EntityRef::Store(store)),
@@ -63,10 +66,12 @@ fn witness(broken: &Broken) -> Option<EntityRef> {
     }
 }
 
-fn question(broken: &Broken) -> Option<Question> {
-    match broken.invariant.kind() {
-        Kind::Safety => Some(Question::Invariant(broken.invariant)),
-        Kind::Liveness => match (broken.region, broken.store) {
+/// The *Why?* question for a violation. Only safety violations are recorded as events, so for a
+/// liveness violation the question is about the affected peer, Region or store.
+fn question(violation: &Broken) -> Option<Question> {
+    match violation.invariant.kind() {
+        Kind::Safety => Some(Question::Invariant(violation.invariant)),
+        Kind::Liveness => match (violation.region, violation.store) {
             (Some(region), Some(store)) => Some(Question::Member(region, store)),
             (Some(region), None) => Some(Question::Repair(region)),
             (None, Some(store)) => Some(Question::Record(store)),
@@ -75,7 +80,7 @@ fn question(broken: &Broken) -> Option<Question> {
     }
 }
 
-/// The key of the invariant's name.
+/// The text key of the invariant's name.
 fn name(invariant: Invariant) -> &'static str {
     match invariant {
         Invariant::OneLeaderPerTerm => "invariant-one-leader-per-term",

@@ -1,5 +1,5 @@
-//! PD: its service, its cache against what is so, rules, operators, repairs it does not find,
-//! stores.
+//! The PD tab: the service's state, blocked repairs, operators, the Region cache, placement rules
+//! and store records.
 
 use sim::pd::leader::PdState;
 use sim::region::{Peer, Region};
@@ -24,67 +24,79 @@ pub(super) fn blocks(cluster: &Cluster, lang: Lang) -> Vec<Block> {
     ]
 }
 
+/// The block on PD itself: whether it serves, each member's state, and the main settings.
 fn service(cluster: &Cluster, lang: Lang) -> Block {
     let pd = cluster.pd();
     let mut block = Block::new(lang.text("inspect-service"));
-    let (word, tone) = match pd.presence() {
+    let (state_key, tone) = match pd.presence() {
         PdState::Serving => ("inspect-serving", Tone::Good),
         PdState::Electing(_) | PdState::NoMajority => ("inspect-electing", Tone::Bad),
         PdState::Stopped => ("inspect-stopped", Tone::Bad),
         PdState::ClusterIdMismatch => ("inspect-cluster-id-mismatch", Tone::Bad),
     };
-    block.fact(lang.text("inspect-state"), toned(lang.text(word), tone)).ask(Question::Pd);
+    block.fact(lang.text("inspect-state"), toned(lang.text(state_key), tone)).ask(Question::Pd);
+
     for member in pd.members().all() {
-        let state = match pd.members().is_running(member) {
-            true if pd.leader() == Some(member) => toned("leader", Tone::Good),
-            true => plain("follower"),
-            false => toned(lang.text("inspect-stopped"), Tone::Bad),
+        let state = if !pd.members().is_running(member) {
+            toned(lang.text("inspect-stopped"), Tone::Bad)
+        } else if pd.leader() == Some(member) {
+            toned("leader", Tone::Good)
+        } else {
+            plain("follower")
         };
         block.fact(member.name(), state);
     }
-    let (word, tone) = match pd.is_scheduling_halted() {
-        true => ("inspect-halted", Tone::Busy),
-        false => ("inspect-scheduling", Tone::Plain),
+
+    let checkers = if pd.is_scheduling_halted() {
+        toned(lang.text("inspect-halted"), Tone::Busy)
+    } else {
+        plain(lang.text("inspect-scheduling"))
     };
-    block.fact("checkers", toned(lang.text(word), tone));
+    block.fact("checkers", checkers);
     block.fact("max-replicas", plain(pd.max_replicas()));
     block.fact("max-store-down-time", plain(text::roughly(pd.config().max_store_down_ms)));
     block
 }
 
-/// Where PD's cache and the leader of a region do not say the same.
+/// The block that lists the Regions on which PD's cache and the Region's leader disagree. The
+/// Regions on which they agree are only counted.
 fn cache(cluster: &Cluster, lang: Lang) -> Block {
-    let words = ["inspect-pd-has", "inspect-leader-has"];
-    let mut block =
-        Block::with_columns(lang.text("inspect-cache"), &words.map(|word| lang.text(word)));
-    let mut agree = 0;
+    let columns = [lang.text("inspect-pd-has"), lang.text("inspect-leader-has")];
+    let mut block = Block::with_columns(lang.text("inspect-cache"), &columns);
+    let cell = |region: Option<&std::sync::Arc<Region>>, leader_store| match region {
+        Some(region) => plain(members(region, leader_store)),
+        None => plain("–"),
+    };
+
+    let mut agreeing = 0;
     for id in cluster.region_ids() {
-        let truth = cluster.leader_of(id).map(|leader| leader.region());
-        let known = cluster.pd().region(id);
-        let believed = known.map(|info| &info.region);
-        let leads = cluster.leader_of(id).map(|leader| leader.store());
-        let said = known.and_then(|info| info.leader).map(|leader| leader.store);
-        if truth.is_some() && truth == believed && leads == said {
-            agree += 1;
-            continue;
+        let leader = cluster.leader_of(id);
+        let actual_region = leader.map(|leader| leader.region());
+        let actual_leader = leader.map(|leader| leader.store());
+        let cached = cluster.pd().region(id);
+        let cached_region = cached.map(|info| &info.region);
+        let cached_leader = cached.and_then(|info| info.leader).map(|leader| leader.store);
+
+        if leader.is_some() && actual_region == cached_region && actual_leader == cached_leader {
+            agreeing += 1;
+        } else {
+            let cells =
+                vec![cell(cached_region, cached_leader), cell(actual_region, actual_leader)];
+            block.row(id.to_string(), cells).of(EntityRef::Region(id));
         }
-        let text = |region: Option<&std::sync::Arc<Region>>, leader| match region {
-            Some(region) => members(region, leader),
-            None => "–".to_owned(),
-        };
-        let cells = vec![plain(text(believed, said)), plain(text(truth, leads))];
-        block.row(id.to_string(), cells).of(EntityRef::Region(id));
     }
+
     let mut block = block.cut(lang);
-    let agreement = format!("{agree}: {}", lang.text("inspect-all-agree"));
+    let agreement = format!("{agreeing}: {}", lang.text("inspect-all-agree"));
     block.note = Some(match block.note {
-        Some(more) => format!("{more} · {agreement}"),
+        Some(omitted_rows) => format!("{omitted_rows} · {agreement}"),
         None => agreement,
     });
     block
 }
 
-/// `3·12: 5V* 6V 502L`: epoch, members, a star for the leader.
+/// A Region in short, such as `3·12: 5V* 6V 502L`: its epoch, then each member's store and role,
+/// with a star for the leader.
 fn members(region: &Region, leader: Option<sim::StoreId>) -> String {
     let member = |peer: &Peer| {
         let star = if leader == Some(peer.store) { "*" } else { "" };
@@ -94,28 +106,30 @@ fn members(region: &Region, leader: Option<sim::StoreId>) -> String {
     format!("{}·{}: {}", region.epoch.version, region.epoch.conf_ver, members.join(" "))
 }
 
+/// The block of placement rules: what each requires, and how many of its Regions satisfy it.
 fn rules(cluster: &Cluster, lang: Lang) -> Block {
-    let words = ["inspect-wants", "inspect-fits"];
-    let mut block =
-        Block::with_columns(lang.text("inspect-rules"), &words.map(|word| lang.text(word)));
     let pd = cluster.pd();
     let rules = pd.rules();
+
+    // For each rule, count the Regions that satisfy it and all Regions that it applies to.
     let mut counts = vec![(0_u64, 0_u64); rules.len()];
     for info in pd.regions() {
         for fit in pd.fit(info).into_iter().flat_map(|fit| fit.rule_fits) {
-            let at = rules.iter().position(|rule| std::ptr::eq(&**rule, fit.rule));
-            if let Some(count) = at.map(|at| &mut counts[at]) {
-                count.0 += u64::from(fit.is_satisfied());
-                count.1 += 1;
+            if let Some(index) = rules.iter().position(|rule| std::ptr::eq(&**rule, fit.rule)) {
+                let (satisfied, total) = &mut counts[index];
+                *satisfied += u64::from(fit.is_satisfied());
+                *total += 1;
             }
         }
     }
-    for (rule, (fit, all)) in rules.iter().zip(counts) {
-        let engine = rule.engine().name();
-        let wants = format!("{} {} · {engine}", rule.count, rule.role.name());
-        let tone = if fit == all { Tone::Good } else { Tone::Bad };
-        let row =
-            block.row(rule.id.clone(), vec![plain(wants), toned(format!("{fit}/{all}"), tone)]);
+
+    let columns = [lang.text("inspect-wants"), lang.text("inspect-fits")];
+    let mut block = Block::with_columns(lang.text("inspect-rules"), &columns);
+    for (rule, (satisfied, total)) in rules.iter().zip(counts) {
+        let requirement = format!("{} {} · {}", rule.count, rule.role.name(), rule.engine().name());
+        let tone = if satisfied == total { Tone::Good } else { Tone::Bad };
+        let cells = vec![plain(requirement), toned(format!("{satisfied}/{total}"), tone)];
+        let row = block.row(rule.id.clone(), cells);
         if let Some(table) = rule.table {
             row.of(EntityRef::Table(table)).ask(Question::Table(table));
         }
@@ -123,31 +137,35 @@ fn rules(cluster: &Cluster, lang: Lang) -> Block {
     block
 }
 
+/// The block of running operators: each one's current step, and its age against its timeout.
 fn operators(cluster: &Cluster, lang: Lang) -> Block {
-    let words = ["inspect-step", "inspect-state"];
-    let mut block =
-        Block::with_columns(lang.text("inspect-operators"), &words.map(|word| lang.text(word)));
+    let columns = [lang.text("inspect-step"), lang.text("inspect-state")];
+    let mut block = Block::with_columns(lang.text("inspect-operators"), &columns);
     for operator in cluster.pd().operators() {
-        let (at, of) = (operator.current_step, operator.steps.len());
-        let step = operator.steps.get(at).map_or_else(String::new, ToString::to_string);
+        let step_count = operator.steps.len();
+        let step_number = step_count.min(operator.current_step + 1);
+        let step = operator.steps.get(operator.current_step);
+        let step = step.map_or_else(String::new, ToString::to_string);
+        let progress = format!("{} {step_number}/{step_count}: {step}", operator.name.name());
+
         let age = seconds(cluster.now().since(operator.created_at));
-        let limit = seconds(operator.timeout_ms());
-        let printed = format!("{} {}/{of}: {step}", operator.name.name(), of.min(at + 1));
+        let timeout = seconds(operator.timeout_ms());
         let region: RegionId = operator.region;
-        let row =
-            block.row(region.to_string(), vec![plain(printed), plain(format!("{age} / {limit}"))]);
+        let cells = vec![plain(progress), plain(format!("{age} / {timeout}"))];
+        let row = block.row(region.to_string(), cells);
         row.of(EntityRef::Region(region)).ask(Question::Operator(region));
     }
     or_nothing(block.cut(lang), lang)
 }
 
+/// The block of peers that need a repair which PD cannot make, each with the reason.
 fn repairs(cluster: &Cluster, lang: Lang) -> Block {
     let mut block =
         Block::with_columns(lang.text("inspect-repairs"), &["peer", lang.text("inspect-reason")]);
     for region in cluster.region_ids() {
-        for (peer, why) in cluster.pd().blockages(region) {
+        for (peer, reason) in cluster.pd().blockages(region) {
             let member = format!("{}{}", peer.store, letter(peer.role));
-            let cells = vec![plain(peer.id), toned(phrases::blocked(why, lang), Tone::Bad)];
+            let cells = vec![plain(peer.id), toned(phrases::blocked(reason, lang), Tone::Bad)];
             let row = block.row(format!("{region} · {member}"), cells);
             row.of(EntityRef::Peer(region, peer.store)).ask(Question::Repair(region));
         }
@@ -155,10 +173,11 @@ fn repairs(cluster: &Cluster, lang: Lang) -> Block {
     or_nothing(block.cut(lang), lang)
 }
 
+/// The block of PD's store records. A note lists the stores that PD has no record of.
 fn stores(cluster: &Cluster, lang: Lang) -> Block {
-    let words = ["inspect-state", "inspect-last-heartbeat", "inspect-regions"];
-    let mut block =
-        Block::with_columns(lang.text("inspect-stores"), &words.map(|word| lang.text(word)));
+    let column_keys = ["inspect-state", "inspect-last-heartbeat", "inspect-regions"];
+    let columns = column_keys.map(|key| lang.text(key));
+    let mut block = Block::with_columns(lang.text("inspect-stores"), &columns);
     for (id, record) in cluster.pd().stores() {
         let cells = vec![
             status(record, cluster.now()),
@@ -168,18 +187,21 @@ fn stores(cluster: &Cluster, lang: Lang) -> Block {
         let row = block.row(format!("store {id}"), cells);
         row.of(EntityRef::Store(*id)).ask(Question::Record(*id));
     }
-    let gone = cluster.stores().map(|store| store.id());
-    let gone: Vec<String> = gone
+    let mut block = block.cut(lang);
+
+    let unknown_to_pd: Vec<String> = cluster
+        .stores()
+        .map(|store| store.id())
         .filter(|id| !cluster.pd().stores().contains_key(id))
         .map(|id| id.to_string())
         .collect();
-    let mut block = block.cut(lang);
-    if !gone.is_empty() {
-        block.note = Some(format!("{}: {}", lang.text("inspect-no-record"), list(gone)));
+    if !unknown_to_pd.is_empty() {
+        block.note = Some(format!("{}: {}", lang.text("inspect-no-record"), list(unknown_to_pd)));
     }
     block
 }
 
+/// Gives a block without rows or a note the note that there is nothing to show.
 pub(super) fn or_nothing(mut block: Block, lang: Lang) -> Block {
     if block.rows.is_empty() && block.note.is_none() {
         block.note = Some(lang.text("inspect-nothing").to_owned());

@@ -1,4 +1,5 @@
-//! A region's Raft state, peer by peer.
+//! The Raft blocks of the Region tab: each peer's state, the leader's replication progress, and the
+//! configuration.
 
 use sim::sorted::SortedSet;
 
@@ -11,30 +12,32 @@ use crate::Lang;
 use crate::state::entity::EntityRef;
 use crate::why::Question;
 
-/// Every peer that runs, and every member that does not.
+/// The block of Raft states, with a row for each store that runs a peer of the Region or should.
 pub(super) fn peers(cluster: &Cluster, region: &Region, lang: Lang) -> Block {
-    let words = [
+    let column_keys = [
         "inspect-raft-role",
         "inspect-term",
         "inspect-vote",
         "inspect-log-range",
         "inspect-applied-of-commit",
     ];
-    let mut block =
-        Block::with_columns(lang.text("inspect-raft-state"), &words.map(|word| lang.text(word)));
-    let held = cluster.stores().filter(|store| store.peer(region.id).is_some());
-    let mut stores = SortedSet::from_iter(held.map(|store| store.id()));
-    stores.extend(region.peers.iter().map(|peer| peer.store));
-    for id in stores {
+    let columns = column_keys.map(|key| lang.text(key));
+    let mut block = Block::with_columns(lang.text("inspect-raft-state"), &columns);
+
+    let stores_with_peer = cluster.stores().filter(|store| store.peer(region.id).is_some());
+    let mut store_ids = SortedSet::from_iter(stores_with_peer.map(|store| store.id()));
+    store_ids.extend(region.peers.iter().map(|peer| peer.store));
+
+    for id in store_ids {
         let store = cluster.store(id);
         let peer = store.and_then(|store| store.peer(region.id));
         let cells = match peer {
             Some(peer) => running(peer, lang),
             None => {
-                let runs = store.is_some_and(|store| store.is_running());
-                let word = if runs { "inspect-no-peer" } else { "inspect-not-running" };
-                let mut cells = vec![toned(lang.text(word), Tone::Bad)];
-                cells.resize(words.len(), plain("–"));
+                let is_running = store.is_some_and(|store| store.is_running());
+                let reason_key = if is_running { "inspect-no-peer" } else { "inspect-not-running" };
+                let mut cells = vec![toned(lang.text(reason_key), Tone::Bad)];
+                cells.resize(columns.len(), plain("–"));
                 cells
             }
         };
@@ -47,6 +50,8 @@ pub(super) fn peers(cluster: &Cluster, region: &Region, lang: Lang) -> Block {
     block
 }
 
+/// The cells for a running peer: its role and flags, term, vote, log range, and applied and commit
+/// indexes.
 fn running(peer: &PeerFsm, lang: Lang) -> Vec<super::Value> {
     let role = match peer.raft_role() {
         RaftRole::Follower if is_learner(peer) => "Learner",
@@ -55,22 +60,28 @@ fn running(peer: &PeerFsm, lang: Lang) -> Vec<super::Value> {
         RaftRole::Candidate => "Candidate",
         RaftRole::Leader => "Leader",
     };
-    let mut marks = vec![role];
-    marks.extend(peer.force_leader().map(|phase| match phase {
-        ForceLeaderPhase::WaitTicks => "WaitTicks",
-        ForceLeaderPhase::PreForceLeader => "PreForceLeader",
-        ForceLeaderPhase::ForceLeader => "ForceLeader",
-    }));
-    let said = [
-        (peer.is_hibernated(), "inspect-asleep"),
-        (peer.has_pending_conf(), "inspect-conf-pending"),
-        (!peer.is_initialized(), "inspect-no-data"),
-    ];
-    marks.extend(said.into_iter().filter(|(is_so, _)| *is_so).map(|(_, word)| lang.text(word)));
-    let calm = peer.force_leader().is_none() && peer.is_initialized();
-    let tone = if calm { Tone::Plain } else { Tone::Busy };
+    let mut role_and_flags = vec![role];
+    if let Some(phase) = peer.force_leader() {
+        role_and_flags.push(match phase {
+            ForceLeaderPhase::WaitTicks => "WaitTicks",
+            ForceLeaderPhase::PreForceLeader => "PreForceLeader",
+            ForceLeaderPhase::ForceLeader => "ForceLeader",
+        });
+    }
+    if peer.is_hibernated() {
+        role_and_flags.push(lang.text("inspect-asleep"));
+    }
+    if peer.has_pending_conf() {
+        role_and_flags.push(lang.text("inspect-conf-pending"));
+    }
+    if !peer.is_initialized() {
+        role_and_flags.push(lang.text("inspect-no-data"));
+    }
+
+    let is_in_transition = peer.force_leader().is_some() || !peer.is_initialized();
+    let tone = if is_in_transition { Tone::Busy } else { Tone::Plain };
     vec![
-        toned(marks.join(", "), tone),
+        toned(role_and_flags.join(", "), tone),
         plain(peer.term()),
         some(peer.vote()),
         plain(format!("{}–{}", peer.first_index(), peer.last_index())),
@@ -82,7 +93,7 @@ fn is_learner(peer: &PeerFsm) -> bool {
     peer.region().peer(peer.id()).is_some_and(|member| member.role == PeerRole::Learner)
 }
 
-/// What the leader knows of each member's log; nothing where nobody leads.
+/// The block of the leader's replication progress for each member. `None` without a leader.
 pub(super) fn progress(cluster: &Cluster, region: RegionId, lang: Lang) -> Option<Block> {
     let leader = cluster.leader_of(region)?;
     let mut block =
@@ -93,16 +104,16 @@ pub(super) fn progress(cluster: &Cluster, region: RegionId, lang: Lang) -> Optio
             ProgressState::Replicate => plain("Replicate"),
             ProgressState::Snapshot => toned("Snapshot", Tone::Busy),
         };
-        let mut said = Vec::new();
+        let mut flags = Vec::new();
         if progress.paused {
-            said.push(lang.text("inspect-paused"));
+            flags.push(lang.text("inspect-paused"));
         }
         let is_self = progress.peer == leader.id();
         if !progress.recent_active && !is_self {
-            said.push(lang.text("inspect-silent"));
+            flags.push(lang.text("inspect-silent"));
         }
         let cells =
-            vec![plain(progress.matched), plain(progress.next), state, plain(said.join(" "))];
+            vec![plain(progress.matched), plain(progress.next), state, plain(flags.join(" "))];
         let label = match leader.region().peer(progress.peer) {
             Some(member) => format!("{} @ {}", member.id, member.store),
             None => progress.peer.to_string(),
@@ -112,26 +123,26 @@ pub(super) fn progress(cluster: &Cluster, region: RegionId, lang: Lang) -> Optio
     Some(block)
 }
 
-/// The members by what they count for.
+/// The block that lists voters and learners. In a joint state it lists both sets of voters.
 pub(super) fn configuration(region: &Region, lang: Lang) -> Block {
     let mut block = Block::new(lang.text("inspect-configuration"));
-    let named = |roles: &[PeerRole]| {
+    let members_with = |roles: &[PeerRole]| {
         let members = region.peers.iter().filter(|peer| roles.contains(&peer.role));
         list(members.map(name))
     };
     if region.in_joint_state() {
-        let incoming = named(&[PeerRole::Voter, PeerRole::IncomingVoter]);
+        let incoming = members_with(&[PeerRole::Voter, PeerRole::IncomingVoter]);
         block.fact(lang.text("inspect-incoming"), toned(incoming, Tone::Busy));
-        let outgoing = named(&[PeerRole::Voter, PeerRole::DemotingVoter]);
+        let outgoing = members_with(&[PeerRole::Voter, PeerRole::DemotingVoter]);
         block.fact(lang.text("inspect-outgoing"), toned(outgoing, Tone::Busy));
     } else {
-        block.fact(lang.text("inspect-voters"), plain(named(&[PeerRole::Voter])));
+        block.fact(lang.text("inspect-voters"), plain(members_with(&[PeerRole::Voter])));
     }
-    block.fact(lang.text("inspect-learners"), plain(named(&[PeerRole::Learner])));
+    block.fact(lang.text("inspect-learners"), plain(members_with(&[PeerRole::Learner])));
     block
 }
 
-/// `52894 @ 5`: a peer's id and its store.
+/// A peer's ID and its store, such as `52894 @ 5`.
 fn name(peer: &Peer) -> String {
     let (PeerId(id), StoreId(store)) = (peer.id, peer.store);
     format!("{id} @ {store}")

@@ -1,5 +1,5 @@
-//! Unsafe recovery: its stages with their times, each store's plan and report, and what
-//! `pd-ctl unsafe remove-failed-stores show` prints.
+//! The Recovery tab: the stages of unsafe recovery with their times, each store's plan and report,
+//! and the output of `pd-ctl unsafe remove-failed-stores show`.
 
 use sim::Cluster;
 use sim::event::RecoveryStage;
@@ -19,36 +19,29 @@ pub(super) fn blocks(cluster: &Cluster, lang: Lang) -> Vec<Block> {
     vec![stages(cluster, lang), plans(cluster, lang), shown(cluster)]
 }
 
+/// The block with the recovery's current stage, its history, the failed stores, and its error or
+/// deadline.
 fn stages(cluster: &Cluster, lang: Lang) -> Block {
     let recovery = cluster.pd().recovery();
     let stage = recovery.stage();
     let mut block = Block::new(lang.text("inspect-stages"));
-    let tone = match stage {
-        RecoveryStage::Idle => Tone::Plain,
-        RecoveryStage::Finished => Tone::Good,
-        RecoveryStage::Failed => Tone::Bad,
-        _ => Tone::Busy,
-    };
-    let text = match phrases::stage(stage, lang) {
-        words if words.eq_ignore_ascii_case(stage.name()) => stage.name().to_owned(),
-        words if lang == Lang::En => format!("{} · {words}", stage.name()),
-        words => words.to_owned(),
-    };
-    let row = block.fact(lang.text("inspect-state"), toned(text, tone));
+    let row = block.fact(lang.text("inspect-state"), stage_cell(stage, lang));
     if stage != RecoveryStage::Idle {
         row.ask(Question::Recovery);
     }
+
+    // The history has one row per displayed time, because the labels of a block must be unique.
     for output in recovery.show(cluster.now()) {
-        if let Some(at) = output.time {
-            let time = WallClock::at(at).time();
-            match block.rows.last_mut().filter(|row| row.label == time) {
-                Some(row) => row.cells[0].text += &format!(" · {}", output.info),
-                None => {
-                    block.fact(time, plain(output.info)).ask(Question::RecoveryAt(at));
-                }
+        let Some(time) = output.time else { continue };
+        let label = WallClock::at(time).time();
+        match block.rows.last_mut() {
+            Some(row) if row.label == label => row.cells[0].text += &format!(" · {}", output.info),
+            _ => {
+                block.fact(label, plain(output.info)).ask(Question::RecoveryAt(time));
             }
         }
     }
+
     let failed: Vec<String> = recovery.failed_stores().map(|id| id.to_string()).collect();
     if !failed.is_empty() {
         block.fact("failed stores", plain(list(failed)));
@@ -62,43 +55,75 @@ fn stages(cluster: &Cluster, lang: Lang) -> Block {
     block
 }
 
+/// The cell for a recovery stage. In English it has PD's name for the stage, and a description if
+/// that adds anything.
+fn stage_cell(stage: RecoveryStage, lang: Lang) -> super::Value {
+    let tone = match stage {
+        RecoveryStage::Idle => Tone::Plain,
+        RecoveryStage::Finished => Tone::Good,
+        RecoveryStage::Failed => Tone::Bad,
+        _ => Tone::Busy,
+    };
+    let description = phrases::stage(stage, lang);
+    let text = if description.eq_ignore_ascii_case(stage.name()) {
+        stage.name().to_owned()
+    } else if lang == Lang::En {
+        format!("{} · {description}", stage.name())
+    } else {
+        description.to_owned()
+    };
+    toned(text, tone)
+}
+
+/// The block with each store's plan in the current stage, and whether the store has reported back.
 fn plans(cluster: &Cluster, lang: Lang) -> Block {
     let recovery = cluster.pd().recovery();
-    let words = ["inspect-plan", "inspect-report"];
-    let mut block =
-        Block::with_columns(lang.text("inspect-plans"), &words.map(|word| lang.text(word)));
+    let columns = [lang.text("inspect-plan"), lang.text("inspect-report")];
+    let mut block = Block::with_columns(lang.text("inspect-plans"), &columns);
     if recovery.stage().is_running() {
         for (id, progress) in recovery.progress() {
-            let (word, tone) = match progress {
+            let (progress_key, tone) = match progress {
                 StoreProgress::NotDispatched => ("inspect-not-sent", Tone::Plain),
                 StoreProgress::Dispatched => ("inspect-sent", Tone::Busy),
                 StoreProgress::Reported => ("inspect-reported", Tone::Good),
             };
             let plan = printed(recovery.plans().get(&id), lang);
-            let cells = vec![plain(plan), toned(lang.text(word), tone)];
+            let cells = vec![plain(plan), toned(lang.text(progress_key), tone)];
             block.row(format!("store {id}"), cells).of(EntityRef::Store(id));
         }
     }
     super::pd::or_nothing(block, lang)
 }
 
-/// What a plan orders, e.g. `force leader 3: 10, 20, 30`.
+/// Summarizes a store's plan as each operation with the number and the IDs of its Regions, such as
+/// `force leader 3: 10, 20, 30`. Without a plan, the store only has to report.
 fn printed(plan: Option<&RecoveryPlan>, lang: Lang) -> String {
     let Some(plan) = plan else { return lang.text("inspect-only-report").to_owned() };
     let mut parts = Vec::new();
-    let mut part = |word: &'static str, regions: Vec<String>| {
+    let mut add_part = |operation_key: &'static str, regions: Vec<String>| {
         if !regions.is_empty() {
-            parts.push(format!("{} {}: {}", lang.text(word), regions.len(), list(regions)));
+            parts.push(format!(
+                "{} {}: {}",
+                lang.text(operation_key),
+                regions.len(),
+                list(regions)
+            ));
         }
     };
+
     let forced = plan.force_leader.iter().flat_map(|forced| &forced.enter_force_leaders);
-    part("inspect-forces", forced.map(ToString::to_string).collect());
-    part("inspect-demotes", plan.demotes.iter().map(|demote| demote.region.to_string()).collect());
-    part("inspect-destroys", plan.tombstones.iter().map(ToString::to_string).collect());
-    part("inspect-creates", plan.creates.iter().map(|region| region.id.to_string()).collect());
+    add_part("inspect-forces", forced.map(ToString::to_string).collect());
+    add_part(
+        "inspect-demotes",
+        plan.demotes.iter().map(|demote| demote.region.to_string()).collect(),
+    );
+    add_part("inspect-destroys", plan.tombstones.iter().map(ToString::to_string).collect());
+    add_part("inspect-creates", plan.creates.iter().map(|region| region.id.to_string()).collect());
+
     if parts.is_empty() { lang.text("inspect-only-report").to_owned() } else { parts.join("; ") }
 }
 
+/// The block with the output of pd-ctl's `show` command, or with its error.
 fn shown(cluster: &Cluster) -> Block {
     let code = match answer::recovery(cluster) {
         Ok(json) => json,

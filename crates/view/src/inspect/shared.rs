@@ -1,80 +1,103 @@
-//! Several worlds in one table: what they agree on is said once, what differs is said by each.
+//! Merges the inspector blocks of the compared clusters. Content that is the same in several
+//! clusters is shown once. Each version of a row, note or tool output is stored as a pair: the
+//! indexes of the clusters that have this version, and the version itself.
 
 use super::{Block, Row};
 
+/// The blocks with the same heading from all clusters, merged.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SharedBlock {
     pub heading: String,
     /// The columns after the label; empty where each row is one fact.
     pub columns: Vec<String>,
-    /// The rows, in the order of the first world that has them.
+    /// The rows, in the order of the first cluster that has them.
     pub rows: Vec<SharedRow>,
-    /// Notes, and the worlds that have them.
+    /// Each distinct note, with the indexes of the clusters that have it.
     pub notes: Vec<(Vec<usize>, String)>,
-    /// Texts as a tool prints them, and the worlds in which it does.
+    /// Each distinct tool output, with the indexes of the clusters that have it.
     pub codes: Vec<(Vec<usize>, String)>,
 }
 
+/// The rows with the same label from all clusters, merged.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SharedRow {
-    /// Each form that it has, and the worlds in which it has that; more than one where they differ,
-    /// or where some world has no such row.
+    /// Each distinct version of the row, with the indexes of the clusters that have it. Never
+    /// empty.
     pub forms: Vec<(Vec<usize>, Row)>,
+    /// Whether the row has several versions, or some cluster lacks it.
     pub differs: bool,
 }
 
-/// The blocks of all worlds as one.
-pub fn share(worlds: &[Vec<Block>]) -> Vec<SharedBlock> {
-    let mut shared: Vec<SharedBlock> = Vec::new();
-    for (world, blocks) in worlds.iter().enumerate() {
+impl SharedRow {
+    fn label(&self) -> &str {
+        let (_, first_version) = &self.forms[0];
+        &first_version.label
+    }
+}
+
+/// Merges the blocks of all clusters. Blocks are matched by heading, and rows by label.
+pub fn share(blocks_by_cluster: &[Vec<Block>]) -> Vec<SharedBlock> {
+    let mut merged: Vec<SharedBlock> = Vec::new();
+    for (cluster_index, blocks) in blocks_by_cluster.iter().enumerate() {
         for block in blocks {
-            let at = shared.iter().position(|known| known.heading == block.heading);
-            let at = at.unwrap_or_else(|| {
-                shared.push(SharedBlock {
+            let existing = merged.iter().position(|other| other.heading == block.heading);
+            let index = existing.unwrap_or_else(|| {
+                merged.push(SharedBlock {
                     heading: block.heading.clone(),
                     columns: block.columns.clone(),
                     rows: Vec::new(),
                     notes: Vec::new(),
                     codes: Vec::new(),
                 });
-                shared.len() - 1
+                merged.len() - 1
             });
-            add(&mut shared[at], world, block);
+            add(&mut merged[index], cluster_index, block);
         }
     }
-    for row in shared.iter_mut().flat_map(|block| &mut block.rows) {
-        row.differs = 1 < row.forms.len() || row.forms[0].0.len() < worlds.len();
+
+    for row in merged.iter_mut().flat_map(|block| &mut block.rows) {
+        let (clusters_with_first_version, _) = &row.forms[0];
+        row.differs =
+            row.forms.len() > 1 || clusters_with_first_version.len() < blocks_by_cluster.len();
     }
-    shared
+    merged
 }
 
-fn add(shared: &mut SharedBlock, world: usize, block: &Block) {
-    let mut after = 0;
+/// Merges one cluster's `block` into `merged`.
+fn add(merged: &mut SharedBlock, cluster_index: usize, block: &Block) {
+    // A row with a new label goes right after this cluster's previous row, to preserve its order.
+    let mut insert_at = 0;
     for row in &block.rows {
-        match shared.rows.iter().position(|known| known.forms[0].1.label == row.label) {
-            Some(at) => {
-                note(&mut shared.rows[at].forms, world, row);
-                after = at + 1;
+        match merged.rows.iter().position(|other| other.label() == row.label) {
+            Some(index) => {
+                note(&mut merged.rows[index].forms, cluster_index, row);
+                insert_at = index + 1;
             }
             None => {
-                let forms = vec![(vec![world], row.clone())];
-                shared.rows.insert(after, SharedRow { forms, differs: false });
-                after += 1;
+                let forms = vec![(vec![cluster_index], row.clone())];
+                merged.rows.insert(insert_at, SharedRow { forms, differs: false });
+                insert_at += 1;
             }
         }
     }
+
     if let Some(text) = &block.note {
-        note(&mut shared.notes, world, text);
+        note(&mut merged.notes, cluster_index, text);
     }
-    if let Some(code) = &block.code {
-        note(&mut shared.codes, world, code);
+    if let Some(output) = &block.code {
+        note(&mut merged.codes, cluster_index, output);
     }
 }
 
-fn note<T: Clone + PartialEq>(forms: &mut Vec<(Vec<usize>, T)>, world: usize, form: &T) {
-    match forms.iter_mut().find(|(_, known)| known == form) {
-        Some((worlds, _)) => worlds.push(world),
-        None => forms.push((vec![world], form.clone())),
+/// Records that a cluster has `version`, which is stored only once however many clusters have it.
+fn note<T: Clone + PartialEq>(
+    versions: &mut Vec<(Vec<usize>, T)>,
+    cluster_index: usize,
+    version: &T,
+) {
+    match versions.iter_mut().find(|(_, other)| other == version) {
+        Some((clusters, _)) => clusters.push(cluster_index),
+        None => versions.push((vec![cluster_index], version.clone())),
     }
 }
 

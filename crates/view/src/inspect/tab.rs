@@ -13,14 +13,14 @@ pub enum Tab {
     Pd,
     Recovery,
     Tables,
-    /// Alerts, charts, and what clients feel.
+    /// Alerts, charts, and the outcomes of client requests.
     Metrics,
     Invariants,
     Log,
 }
 
 impl Tab {
-    /// All of them, in the order in which they are shown.
+    /// All tabs, in the order in which they are shown.
     pub const ALL: &'static [Tab] = &[
         Tab::Story,
         Tab::Region,
@@ -33,6 +33,7 @@ impl Tab {
         Tab::Log,
     ];
 
+    /// The text key of the tab's title.
     pub fn key(self) -> &'static str {
         match self {
             Tab::Story => "tab-story",
@@ -47,9 +48,9 @@ impl Tab {
         }
     }
 
-    /// The tab that shows a thing.
-    pub fn of(thing: EntityRef) -> Tab {
-        match thing {
+    /// The tab that shows a part of the cluster.
+    pub fn of(entity: EntityRef) -> Tab {
+        match entity {
             EntityRef::Region(_) | EntityRef::Peer(..) => Tab::Region,
             EntityRef::Store(_) => Tab::Store,
             EntityRef::Table(_) => Tab::Tables,
@@ -57,7 +58,7 @@ impl Tab {
         }
     }
 
-    /// Its name in the document.
+    /// The tab's name in the page's markup. It is not translated.
     pub fn tag(self) -> &'static str {
         match self {
             Tab::Story => "story",

@@ -1,4 +1,5 @@
-//! Tables: TiFlash replicas as TiDB shows them, by region and by store, and the rule behind them.
+//! The Tables tab: the TiFlash replicas of all tables as TiDB shows them, and for one table its
+//! replicas by Region and by store, its placement rule, and its health.
 
 use diagnosis::words::issue_words;
 use sim::sorted::SortedMap;
@@ -14,37 +15,48 @@ use crate::Lang;
 use crate::state::entity::EntityRef;
 use crate::why::Question;
 
+/// A replica's progress is in basis points, so this is a progress of 1.
+const FULL_PROGRESS_BP: u64 = 10_000;
+
+/// The tab's blocks: the overview, then the details of the `focus` table or else of the first one.
 pub(super) fn blocks(cluster: &Cluster, focus: Option<TableId>, lang: Lang) -> Vec<Block> {
     let mut blocks = vec![overview(cluster, lang)];
     let table = cluster.tidb().tables().find(|table| focus == Some(table.id));
     let Some(table) = table.or_else(|| cluster.tidb().tables().next()) else { return blocks };
-    let replicas = by_region(cluster, table);
-    blocks.push(regions(table, &replicas, lang));
-    blocks.push(stores(cluster, table, &replicas, lang));
+
+    let learners = by_region(cluster, table);
+    blocks.push(regions(table, &learners, lang));
+    blocks.push(stores(cluster, table, &learners, lang));
     blocks.push(rule(cluster, table, lang));
     blocks.push(health(cluster, table, lang));
     blocks
 }
 
+/// The block that mirrors `information_schema.tiflash_replica`, with an extra column for the number
+/// of Regions that lack a replica.
 fn overview(cluster: &Cluster, lang: Lang) -> Block {
+    // The zero-width space lets the long title wrap.
     let columns = ["REPLICA_\u{200b}COUNT", "AVAILABLE", "PROGRESS", lang.text("inspect-missing")];
     let mut block = Block::with_columns("information_schema.tiflash_replica", &columns);
     for table in cluster.tidb().tables() {
-        let bp = table.progress_bp;
-        let is_ready = table.available && 10_000 <= bp && table.held.is_none();
-        let is_wanted = 0 < table.replica_count || table.held.is_some();
-        let tone = match (is_wanted, is_ready) {
+        // `held` is a new replica count that waits for the table's health check to pass.
+        let progress_bp = table.progress_bp;
+        let is_ready = table.available && progress_bp >= FULL_PROGRESS_BP && table.held.is_none();
+        let wants_replicas = table.replica_count > 0 || table.held.is_some();
+        let tone = match (wants_replicas, is_ready) {
             (false, _) => Tone::Plain,
             (true, true) => Tone::Good,
             (true, false) => Tone::Bad,
         };
+
         let count = match table.held {
             Some(held) => {
                 format!("{} → {held} {}", table.replica_count, lang.text("inspect-held-back"))
             }
             None => table.replica_count.to_string(),
         };
-        let progress = format!("{}.{:02}", bp / 10_000, bp % 10_000 / 100);
+        let hundredths = progress_bp % FULL_PROGRESS_BP / 100;
+        let progress = format!("{}.{hundredths:02}", progress_bp / FULL_PROGRESS_BP);
         let cells = vec![
             plain(count),
             toned(u8::from(table.available), tone),
@@ -59,13 +71,21 @@ fn overview(cluster: &Cluster, lang: Lang) -> Block {
     block
 }
 
-/// A learner on a TiFlash store, and whether it is there.
-type Replica = (StoreId, bool);
+/// A learner in a Region's configuration.
+#[derive(PartialEq)]
+struct ListedLearner {
+    store: StoreId,
+    /// Whether the learner will never answer.
+    is_dead: bool,
+}
 
-/// The TiFlash members of each region of the table, and whether each is there.
-fn by_region(cluster: &Cluster, table: &Table) -> SortedMap<RegionId, Vec<Replica>> {
-    let (start, end) = (Key::record_prefix(table.id), Key::table_prefix(TableId(table.id.0 + 1)));
-    let mut found = SortedMap::new();
+type LearnersByRegion = SortedMap<RegionId, Vec<ListedLearner>>;
+
+/// The learners of each Region that overlaps the table's rows.
+fn by_region(cluster: &Cluster, table: &Table) -> LearnersByRegion {
+    let start = Key::record_prefix(table.id);
+    let end = Key::table_prefix(TableId(table.id.0 + 1));
+    let mut by_region = SortedMap::new();
     for id in cluster.region_ids() {
         let Some(region) = cluster.newest_region(id) else { continue };
         let overlaps = region.start < end && (region.end.is_empty() || start < region.end);
@@ -73,73 +93,81 @@ fn by_region(cluster: &Cluster, table: &Table) -> SortedMap<RegionId, Vec<Replic
             continue;
         }
         let learners = region.peers.iter().filter(|peer| peer.role == PeerRole::Learner);
-        let there = learners.map(|peer| (peer.store, cluster.dead_reason(id, *peer).is_none()));
-        found.insert(id, there.collect());
+        let learners = learners.map(|peer| ListedLearner {
+            store: peer.store,
+            is_dead: cluster.dead_reason(id, *peer).is_some(),
+        });
+        by_region.insert(id, learners.collect());
     }
-    found
+    by_region
 }
 
-fn regions(table: &Table, replicas: &SortedMap<RegionId, Vec<Replica>>, lang: Lang) -> Block {
+/// The block with a row for each of a table's Regions: the stores of its learners, and whether TiDB
+/// counts it as lacking a TiFlash replica.
+fn regions(table: &Table, by_region: &LearnersByRegion, lang: Lang) -> Block {
     let heading = format!("{} · {}", lang.text("inspect-by-region"), table.name);
     let mut block = Block::with_columns(heading, &[lang.text("inspect-on"), "TiDB"]);
-    for (id, members) in replicas {
-        let on = members.iter().map(|(store, is_there)| match is_there {
-            true => store.to_string(),
-            false => format!("{store} (dead)"),
+    for (id, learners) in by_region {
+        let first_dead = learners.iter().find(|learner| learner.is_dead);
+        let stores = learners.iter().map(|ListedLearner { store, is_dead }| {
+            if *is_dead { format!("{store} (dead)") } else { store.to_string() }
         });
-        let is_short = table.missing.contains(id);
-        let found = match is_short {
-            true => toned(lang.text("inspect-missing"), Tone::Bad),
-            false if 0 < table.replica_count => toned("", Tone::Good),
-            false => plain("–"),
+        let stores_tone = if first_dead.is_some() { Tone::Bad } else { Tone::Plain };
+
+        let lacks_replica = table.missing.contains(id);
+        let in_tidb = if lacks_replica {
+            toned(lang.text("inspect-missing"), Tone::Bad)
+        } else if table.replica_count > 0 {
+            toned("", Tone::Good)
+        } else {
+            plain("–")
         };
-        let has_dead = members.iter().any(|(_, is_there)| !is_there);
-        let on = toned(list(on), if has_dead { Tone::Bad } else { Tone::Plain });
-        let row = block.row(id.to_string(), vec![on, found]).of(EntityRef::Region(*id));
-        if let Some((store, _)) = members.iter().find(|(_, is_there)| !is_there) {
-            row.ask(Question::Member(*id, *store));
-        } else if is_short {
+
+        let cells = vec![toned(list(stores), stores_tone), in_tidb];
+        let row = block.row(id.to_string(), cells).of(EntityRef::Region(*id));
+        if let Some(dead) = first_dead {
+            row.ask(Question::Member(*id, dead.store));
+        } else if lacks_replica {
             row.ask(Question::Repair(*id));
         }
     }
     super::pd::or_nothing(block.cut(lang), lang)
 }
 
-fn stores(
-    cluster: &Cluster,
-    table: &Table,
-    replicas: &SortedMap<RegionId, Vec<Replica>>,
-    lang: Lang,
-) -> Block {
+/// The block with a row for each TiFlash store: how many of the table's Regions have a live learner
+/// there, and how many a dead one.
+fn stores(cluster: &Cluster, table: &Table, by_region: &LearnersByRegion, lang: Lang) -> Block {
     let heading = format!("{} · {}", lang.text("inspect-by-store"), table.name);
     let mut block = Block::new(heading);
-    let tiflash = cluster.stores().filter(|store| store.meta().engine == Engine::TiFlash);
-    for id in tiflash.map(|store| store.id()) {
-        let here = |is_there| {
-            let members = replicas.values().filter(|all| all.contains(&(id, is_there)));
-            members.count()
+    let tiflash_stores = cluster.stores().filter(|store| store.meta().engine == Engine::TiFlash);
+    for id in tiflash_stores.map(|store| store.id()) {
+        let regions_with = |learner: ListedLearner| {
+            by_region.values().filter(|learners| learners.contains(&learner)).count()
         };
-        let (there, dead) = (here(true), here(false));
-        let text = format!("{there}/{}", replicas.len());
-        let value = match dead {
-            0 => plain(text),
-            count => {
-                toned(format!("{text} · {}", text!(lang, "headline-dead-peers", count)), Tone::Bad)
-            }
+        let live = regions_with(ListedLearner { store: id, is_dead: false });
+        let dead = regions_with(ListedLearner { store: id, is_dead: true });
+
+        let share = format!("{live}/{}", by_region.len());
+        let value = if dead == 0 {
+            plain(share)
+        } else {
+            let dead_peers = text!(lang, "headline-dead-peers", count = dead);
+            toned(format!("{share} · {dead_peers}"), Tone::Bad)
         };
         block.fact(format!("store {id}"), value).of(EntityRef::Store(id));
     }
     super::pd::or_nothing(block, lang)
 }
 
+/// The block with PD's placement rule for the table's TiFlash replicas.
 fn rule(cluster: &Cluster, table: &Table, lang: Lang) -> Block {
     let mut block = Block::new(lang.text("inspect-rule"));
     match cluster.pd().tiflash_rule(table.id) {
         Some(rule) => {
             let id = format!("{}/{}", rule.group.id, rule.id);
             block.fact("id", plain(id)).ask(Question::Rule(table.id));
-            let wants = format!("{} {}", rule.count, rule.role.name());
-            block.fact(lang.text("inspect-wants"), plain(wants));
+            let requirement = format!("{} {}", rule.count, rule.role.name());
+            block.fact(lang.text("inspect-wants"), plain(requirement));
             block.fact("engine", plain(rule.engine().name()));
             block.fact(lang.text("inspect-start-key"), plain(&rule.start));
             block.fact(lang.text("inspect-end-key"), plain(&rule.end));
@@ -149,6 +177,7 @@ fn rule(cluster: &Cluster, table: &Table, lang: Lang) -> Block {
     block
 }
 
+/// The block with a numbered row for each health issue of the table.
 fn health(cluster: &Cluster, table: &Table, lang: Lang) -> Block {
     let mut block = Block::new(lang.text("inspect-precheck"));
     for issue in cluster.health(&table.name).unwrap_or_default() {

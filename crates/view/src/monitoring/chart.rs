@@ -13,16 +13,16 @@ use crate::Lang;
 
 /// The width of a chart's drawing.
 pub const WIDTH: u64 = 480;
-/// Its height.
+/// The height of a chart's drawing.
 pub const HEIGHT: u64 = 100;
-/// The number of line styles. A chart has no more lines, so that each can be told from the others.
+/// The number of line styles, and so the most lines in a chart: no two lines may look alike.
 const STYLES: usize = 8;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Chart {
     /// The title of the panel in Grafana, which is not translated.
     pub title: &'static str,
-    /// Its subject, in a few words.
+    /// What the chart shows, in a few translated words.
     pub meaning: &'static str,
     /// The value at its upper edge. The lower edge is 0.
     pub top: String,
@@ -30,18 +30,18 @@ pub struct Chart {
     pub lines: Vec<Line>,
     /// An addition to the legend: that there are no data, or how many lines are left out.
     pub note: Option<String>,
-    /// The chart in words, for those who cannot see it.
+    /// The text alternative, for screen readers.
     pub alternative: String,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Line {
     pub label: String,
-    /// Its last value; a dash if the last sample has none.
+    /// The line's last value, or a dash if the last sample has none.
     pub now: String,
     /// An SVG path within [`WIDTH`] and [`HEIGHT`], with gaps where samples have no value.
     pub path: String,
-    /// The number of its color and dashes, below 8.
+    /// The index of the line's color and dash pattern, below `MAX_LINES`.
     pub style: usize,
 }
 
@@ -49,7 +49,7 @@ pub struct Line {
 pub(super) struct Series {
     pub(super) label: String,
     pub(super) values: Vec<Option<u64>>,
-    /// Whether it is left out as long as it has never been above 0.
+    /// Whether the series gets no line as long as all its values are 0.
     pub(super) hides_zero: bool,
 }
 
@@ -75,7 +75,7 @@ impl Series {
     }
 }
 
-/// A chart before its layout.
+/// A chart's data, before its layout.
 pub(super) struct Panel {
     pub(super) title: &'static str,
     /// The key of [`Chart::meaning`].
@@ -85,18 +85,25 @@ pub(super) struct Panel {
 }
 
 impl Panel {
+    /// Lays out the chart: scales its lines, and writes its legend and its text alternative.
     pub(super) fn draw(self, window: &Window, lang: Lang) -> Chart {
-        let value =
-            |value: Option<u64>| value.map_or("–".into(), |it| with_unit((self.unit)(it)));
+        let format_value =
+            |value: Option<u64>| value.map_or("–".into(), |value| with_unit((self.unit)(value)));
         let (shown, left_out) = self.shown();
-        let top = round_up(shown.iter().filter_map(|(_, it)| it.highest()).max().unwrap_or(0));
-        let (mut lines, mut sentences) = (Vec::new(), Vec::new());
+        let highest_value = shown.iter().filter_map(|(_, series)| series.highest()).max();
+        let top = round_up(highest_value.unwrap_or(0));
+
+        let mut lines = Vec::new();
+        let mut sentences = Vec::new();
         for (style, series) in shown {
-            let (label, now) = (series.label.clone(), value(series.last()));
-            let (lowest, highest) = (value(series.lowest()), value(series.highest()));
+            let label = series.label.clone();
+            let now = format_value(series.last());
+            let lowest = format_value(series.lowest());
+            let highest = format_value(series.highest());
             sentences.push(text!(lang, "chart-line", label, now, lowest, highest));
             lines.push(Line { label, now, path: path(window, series, top), style });
         }
+
         // A metric that nobody exports must not look like a count of 0.
         let note = if self.series.iter().all(|series| series.last().is_none()) {
             Some(lang.text("chart-no-data").to_owned())
@@ -108,50 +115,58 @@ impl Panel {
             None
         };
         sentences.extend(note.clone());
+
         Chart {
             title: self.title,
             meaning: lang.text(self.meaning),
-            top: value(Some(top)),
+            top: format_value(Some(top)),
             lines,
             note,
             alternative: format!("{}: {}", self.title, sentences.join("; ")),
         }
     }
 
-    /// The series that get a line, each with its style, and the number of those left out.
+    /// Selects the series that get a line. Returns each with the index of its style, and the number
+    /// of series that were left out for lack of styles.
     fn shown(&self) -> (Vec<(usize, &Series)>, usize) {
         let mut shown: Vec<(usize, &Series)> =
             self.series.iter().enumerate().filter(|(_, series)| series.is_shown()).collect();
         if self.series.len() <= STYLES {
             return (shown, 0);
         }
-        // Of many stores, those stay that have been furthest from what is usual now.
-        let lasts = shown.iter().filter_map(|(_, series)| series.last());
-        let usual = lasts.clone().sum::<u64>() / lasts.count().max(1) as u64;
-        let distance = |series: &Series| {
-            series.values.iter().flatten().map(|value| value.abs_diff(usual)).max()
+
+        // With too many series, keep those that have strayed furthest from the current average.
+        let last_values = shown.iter().filter_map(|(_, series)| series.last());
+        let average = last_values.clone().sum::<u64>() / last_values.count().max(1) as u64;
+        let largest_deviation = |series: &Series| {
+            series.values.iter().flatten().map(|value| value.abs_diff(average)).max()
         };
-        shown.order_by_cached_key(|(_, series)| Reverse(distance(series)));
+        shown.order_by_cached_key(|(_, series)| Reverse(largest_deviation(series)));
+
         let left_out = shown.len().saturating_sub(STYLES);
-        (shown.into_iter().map(|(_, series)| series).take(STYLES).enumerate().collect(), left_out)
+        let selected = shown.into_iter().map(|(_, series)| series).take(STYLES);
+        (selected.enumerate().collect(), left_out)
     }
 }
 
-/// The next round number, for the upper edge of a chart.
+/// The next round number, for the upper edge of a chart: 10, 15, 20, 25, 30, 40, 50 and so on.
 fn round_up(highest: u64) -> u64 {
     let highest = highest.max(1);
     let power = 10_u64.pow(highest.ilog10());
     highest.next_multiple_of(if highest < 3 * power { power.div_ceil(2) } else { power })
 }
 
-/// The line through a series' values. A single value between two gaps is drawn as a dot.
+/// The SVG path through a series' values, in a chart whose upper edge has the value `top`. A single
+/// value between two gaps is drawn as a dot.
 fn path(window: &Window, series: &Series, top: u64) -> String {
     let (from, to) = window.span();
-    let (mut path, mut is_in_gap) = (String::new(), true);
+    let mut path = String::new();
+    let mut is_in_gap = true;
     for (sample, value) in window.samples.iter().zip(&series.values) {
         if let Some(value) = value {
             let x = sample.at.since(from) * WIDTH / to.since(from);
             let y = HEIGHT - value * HEIGHT / top;
+            // `h0` is a segment of length 0, which is visible even if no further point follows.
             let _ = if is_in_gap { write!(path, "M{x} {y}h0") } else { write!(path, "L{x} {y}") };
         }
         is_in_gap = value.is_none();

@@ -1,4 +1,8 @@
-//! An operator's first instruments: the alerts that fire, and four charts of Grafana.
+//! The monitoring dashboard: the alerts that are firing, and a few charts modeled on Grafana's.
+//!
+//! The simulation samples its metrics at intervals. A [`Window`] holds the recent samples, and
+//! [`Window::dashboard`] turns them into series (one value per sample) and lays those out as
+//! charts.
 
 mod chart;
 
@@ -16,11 +20,11 @@ use crate::Lang;
 pub use chart::{Chart, HEIGHT, Line, WIDTH};
 use chart::{Panel, Series};
 
-/// The shortest span that the charts show. It grows with the run, up to the longest.
+/// The time span of the charts starts at this minimum, and grows with the run up to the maximum.
 const SHORTEST_MS: u64 = 5 * MINUTE;
 const LONGEST_MS: u64 = HOUR;
 
-/// The checks of "Region health" that tell of trouble. Learners and empty Regions are normal.
+/// The checks of "Region health" that indicate a problem. Learners and empty Regions are normal.
 const REGION_CHECKS: [RegionCheck; 5] = [
     RegionCheck::MissPeer,
     RegionCheck::DownPeer,
@@ -29,8 +33,8 @@ const REGION_CHECKS: [RegionCheck; 5] = [
     RegionCheck::ExtraPeer,
 ];
 
-/// The samples that the charts show at one moment. It is cheap to make and to compare, so a page
-/// draws only when there is a new sample.
+/// The samples that the charts show at one point in time. A window is cheap to build and to
+/// compare, so the page redraws only when there is a new sample.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Window {
     samples: Vec<Arc<Sample>>,
@@ -52,24 +56,26 @@ pub struct Dashboard {
 }
 
 impl Window {
-    /// The samples that a cluster had when it reached `moment`, now or earlier.
+    /// The samples of the hour before `moment`, which may be the present or lie in the past.
     pub fn until(cluster: &Cluster, moment: Millis) -> Window {
-        let earlier = cluster.monitor().samples().rev().skip_while(|sample| moment <= sample.at);
+        let earlier = cluster.monitor().samples().rev().skip_while(|sample| sample.at >= moment);
         let recent = earlier.take_while(|sample| moment.since(sample.at) <= LONGEST_MS);
         let mut samples: Vec<Arc<Sample>> = recent.cloned().collect();
         samples.reverse();
         Window { samples }
     }
 
-    /// Lays the alerts and the charts out.
+    /// Builds the alerts and lays out the charts for the window's samples.
     pub fn dashboard(&self, lang: Lang) -> Dashboard {
+        // A chart has Grafana's title, the text key of its explanation, a unit, and its series.
         let draw =
             |title, meaning, unit, series| Panel { title, meaning, unit, series }.draw(self, lang);
         let (from, to) = self.span();
         let stores = self.stores();
-        let last = self.samples.last();
+        let last_sample = self.samples.last();
+
         Dashboard {
-            alerts: Alerts::of(last.map(|sample| sample.alerts.as_slice()), lang),
+            alerts: Alerts::of(last_sample.map(|sample| sample.alerts.as_slice()), lang),
             of_pd: [
                 draw("Abnormal stores", "chart-stores", Reading::Count, self.abnormal_stores()),
                 draw("Region health", "chart-regions", Reading::Count, self.region_health()),
@@ -82,27 +88,30 @@ impl Window {
                 self.latencies(&stores),
             ),
             errors: draw("Failed Query OPM", "chart-errors", Reading::Count, self.errors()),
-            edges: [from, to].map(|edge| WallClock::at(edge).time()[..5].to_owned()),
+            edges: [from, to].map(|edge| WallClock::at(edge).time()[.."hh:mm".len()].to_owned()),
         }
     }
 
-    /// The moments at the left and at the right edge.
+    /// The times at the left and at the right edge of the charts.
     fn span(&self) -> (Millis, Millis) {
         let from = self.samples.first().map_or(Millis::ZERO, |sample| sample.at);
         let last = self.samples.last().map_or(from, |sample| sample.at);
         (from, last.max(from.after(SHORTEST_MS)))
     }
 
+    /// A series with the `value` of each sample. `None` leaves a gap in the line.
     fn series(&self, label: String, value: impl Fn(&Sample) -> Option<u64>) -> Series {
         let values = self.samples.iter().map(|sample| value(sample)).collect();
         Series { label, values, hides_zero: false }
     }
 
-    /// The TiKV stores of all samples. Each has the same line style in both of its charts.
+    /// The TiKV stores that occur in any sample. The charts of leaders and of latency share this
+    /// list, so that a store has the same line style in both.
     fn stores(&self) -> SortedSet<StoreId> {
-        let gauges = self.samples.iter().filter_map(|sample| sample.pd.as_ref());
         let mut stores = SortedSet::new();
-        gauges.for_each(|pd| stores.extend(pd.leaders.keys().copied()));
+        for pd_gauges in self.samples.iter().filter_map(|sample| sample.pd.as_ref()) {
+            stores.extend(pd_gauges.leaders.keys().copied());
+        }
         for timing in self.samples.iter().flat_map(|sample| sample.percentiles.keys()) {
             if let Timing::Write(store) = timing {
                 stores.insert(*store);
@@ -111,8 +120,9 @@ impl Window {
         stores
     }
 
+    /// A series for each abnormal store state, with the number of stores that PD counts in it.
     fn abnormal_stores(&self) -> Vec<Series> {
-        let of = |kind| {
+        let series_for = |kind| {
             // The spelling is that of Grafana's legend.
             let label = match kind {
                 Abnormal::Disconnected => "Disconnect",
@@ -125,43 +135,48 @@ impl Window {
             };
             self.series(label.to_owned(), |sample| Some(sample.pd.as_ref()?.stores(kind)))
         };
-        Abnormal::ALL.into_iter().map(of).map(Series::hiding_zero).collect()
+        Abnormal::ALL.into_iter().map(series_for).map(Series::hiding_zero).collect()
     }
 
+    /// A series for each of PD's Region checks, with the number of Regions that it finds.
     fn region_health(&self) -> Vec<Series> {
-        let of = |check: RegionCheck| {
+        let series_for = |check: RegionCheck| {
             let count = |sample: &Sample| Some(sample.pd.as_ref()?.regions.get(check));
             self.series(check.name().to_owned(), count).hiding_zero()
         };
-        REGION_CHECKS.into_iter().map(of).collect()
+        REGION_CHECKS.into_iter().map(series_for).collect()
     }
 
+    /// A series for each store, with its leader count according to PD.
     fn leaders(&self, stores: &SortedSet<StoreId>) -> Vec<Series> {
-        let of = |store: &StoreId| {
+        let series_for = |store: &StoreId| {
             let count = |sample: &Sample| sample.pd.as_ref()?.leaders.get(store).copied();
             self.series(format!("store {store}"), count)
         };
-        stores.iter().map(of).collect()
+        stores.iter().map(series_for).collect()
     }
 
+    /// A series for each store, with its write latency.
     fn latencies(&self, stores: &SortedSet<StoreId>) -> Vec<Series> {
-        let of = |store: &StoreId| {
+        let series_for = |store: &StoreId| {
             let ms = |sample: &Sample| sample.percentiles.get(&Timing::Write(*store)).copied();
             self.series(format!("store {store}"), ms)
         };
-        stores.iter().map(of).collect()
+        stores.iter().map(series_for).collect()
     }
 
+    /// A series for each error code that clients have received, with the number of failures.
     fn errors(&self) -> Vec<Series> {
         let count = |sample: &Sample, code| Some(sample.failures.get(code).copied().unwrap_or(0));
         // A code stays in the samples once it has occurred, so the last one has them all.
         let codes = self.samples.last().into_iter().flat_map(|sample| sample.failures.keys());
-        let mut all: Vec<Series> = codes
+        let mut series: Vec<Series> = codes
             .map(|code| self.series(format!("ERROR {code}"), |sample| count(sample, code)))
             .collect();
-        if all.is_empty() {
-            all.push(self.series(String::new(), |_| Some(0)));
+        if series.is_empty() {
+            // A series of zeros makes the chart say that all is zero, not that there is no data.
+            series.push(self.series(String::new(), |_| Some(0)));
         }
-        all.into_iter().map(Series::hiding_zero).collect()
+        series.into_iter().map(Series::hiding_zero).collect()
     }
 }

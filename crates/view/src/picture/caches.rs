@@ -1,4 +1,5 @@
-//! The address caches in the picture, and the lookup that is spelled out between a store and PD.
+//! The stores' address caches in the picture, and the one *lookup* that is drawn in full: a store's
+//! request to PD for another store's address, with PD's answer. A *card* shows one or more stores.
 
 use std::cmp::Reverse;
 
@@ -15,10 +16,10 @@ use crate::ClusterView;
 use crate::scene::{Layer, Scene, Subject};
 use crate::state::cluster_view::{AskState, FailedResolves, Link, ResolverLine, Standing};
 
-/// A successful lookup is spelled out for this many simulated milliseconds.
+/// A successful lookup is shown for this many simulated milliseconds.
 const ANSWER_SHOWN_MS: u64 = 45 * SECOND;
 
-/// What a store knows of another's address.
+/// One store's cached address of another store.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CacheEntry {
     /// The store that has the cache.
@@ -27,13 +28,12 @@ pub struct CacheEntry {
     pub target: StoreId,
     /// The host of PD's last answer; empty if there was none.
     pub host: String,
-    /// Whether the other store runs. To give up on one that does is a fault.
+    /// Whether the other store runs. Giving up on a running store is a fault.
     pub is_target_running: bool,
-    /// What the store does about it.
     pub state: CacheState,
 }
 
-/// The state of a cache entry, the most remarkable first.
+/// The state of a cache entry, the most notable first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CacheState {
     /// PD gave no address, and is asked again in this many seconds.
@@ -48,42 +48,48 @@ pub enum CacheState {
     Dialing,
     /// The other store has a new address by now, or is gone.
     Stale,
-    /// The connection stands, or none is needed. An expired address is not looked up then.
+    /// The connection is up, or none is needed. An expired address is not looked up then.
     Settled,
 }
 
 impl CacheEntry {
-    /// The entries of a card.
+    /// The entries on the card of `stores`, one for each target, problems first. A card of several
+    /// stores omits the healthy entries.
     pub(super) fn all(view: &ClusterView, stores: &[StoreId]) -> Vec<CacheEntry> {
         let mut entries: Vec<CacheEntry> = Vec::new();
-        for panel in view.resolvers.iter().filter(|panel| stores.contains(&panel.store)) {
-            let is_shown = |line: &&ResolverLine| {
-                stores.len() == 1 || state(panel.store, line, view).rank() < 3
+        for resolver in view.resolvers.iter().filter(|resolver| stores.contains(&resolver.store)) {
+            let is_shown = |target: &&ResolverLine| {
+                stores.len() == 1 || state(resolver.store, target, view) != CacheState::Settled
             };
-            for line in panel.lines.iter().filter(is_shown) {
-                if entries.iter().all(|entry| entry.target != line.target) {
-                    entries.push(CacheEntry::of(panel.store, line, view));
+            for target in resolver.lines.iter().filter(is_shown) {
+                if entries.iter().all(|entry| entry.target != target.target) {
+                    entries.push(CacheEntry::of(resolver.store, target, view));
                 }
             }
         }
-        // Among settled entries, one for a stopped store is the stale one.
+
+        // Among entries of equal rank, those for stopped stores come first: they are likely stale.
         entries.order_by_key(|entry| (entry.state.rank(), entry.is_target_running, entry.target));
         entries
     }
 
-    fn of(owner: StoreId, line: &ResolverLine, view: &ClusterView) -> CacheEntry {
+    fn of(owner: StoreId, cached: &ResolverLine, view: &ClusterView) -> CacheEntry {
         CacheEntry {
             owner,
-            target: line.target,
-            host: line.entry.as_ref().map_or("", |(address, _)| host(address)).to_owned(),
-            is_target_running: view.matrix.lane(line.target).is_some_and(|it| !it.is_stopped()),
-            state: state(owner, line, view),
+            target: cached.target,
+            host: cached.entry.as_ref().map_or("", |(address, _)| host(address)).to_owned(),
+            is_target_running: view
+                .matrix
+                .lane(cached.target)
+                .is_some_and(|store| !store.is_stopped()),
+            state: state(owner, cached, view),
         }
     }
 }
 
 impl CacheState {
-    /// The order in a card. An entry keeps its place while it alternates between two states.
+    /// The sort key on a card. States between which an entry alternates share a rank, so that the
+    /// entry does not jump.
     fn rank(self) -> u8 {
         match self {
             CacheState::Retrying(_) | CacheState::Asking => 0,
@@ -99,23 +105,26 @@ fn host(address: &str) -> &str {
     address.rsplit_once(':').map_or(address, |(host, _)| host)
 }
 
-fn state(owner: StoreId, line: &ResolverLine, view: &ClusterView) -> CacheState {
-    let (now, target) = (view.at, view.matrix.lane(line.target));
-    let is_gone = target.is_some_and(|lane| lane.is_gone() && lane.is_stopped());
+/// Classifies one entry of `owner`'s cache, by its connection and the target's real state.
+fn state(owner: StoreId, cached: &ResolverLine, view: &ClusterView) -> CacheState {
+    let target = view.matrix.lane(cached.target);
+    let is_gone = target.is_some_and(|store| store.is_gone() && store.is_stopped());
     // A TiFlash store has one port for its peers, and another in PD's list.
-    let has_moved = match (&line.entry, target) {
-        (Some((cached, _)), Some(lane)) => host(cached) != host(&lane.address),
+    let has_moved = match (&cached.entry, target) {
+        (Some((address, _)), Some(store)) => host(address) != host(&store.address),
         _ => false,
     };
-    let has_asked = view.matrix.arcs.iter().any(|arc| (arc.from, arc.to) == (owner, line.target));
-    match line.link {
+    let has_failed_lookup =
+        view.matrix.arcs.iter().any(|lookup| (lookup.from, lookup.to) == (owner, cached.target));
+
+    match cached.link {
         Link::BackingOff { until, error: Some(_), .. } => {
-            CacheState::Retrying(until.0.saturating_sub(now.0).div_ceil(SECOND))
+            CacheState::Retrying(until.0.saturating_sub(view.at.0).div_ceil(SECOND))
         }
         Link::Resolving => CacheState::Asking,
         Link::Blacklisted => CacheState::Blacklisted,
         Link::BackingOff { .. } | Link::Connecting => CacheState::Dialing,
-        Link::Idle if is_gone && has_asked => CacheState::GivenUp,
+        Link::Idle if is_gone && has_failed_lookup => CacheState::GivenUp,
         Link::Idle | Link::Established if is_gone || has_moved => CacheState::Stale,
         Link::Idle | Link::Established => CacheState::Settled,
     }
@@ -124,11 +133,11 @@ fn state(owner: StoreId, line: &ResolverLine, view: &ClusterView) -> CacheState 
 /// A store's request for an address, with PD's answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lookup {
+    /// The column of the store that asks.
     pub column: usize,
-    /// The store that it asks for.
+    /// The store whose address is requested.
     pub target: StoreId,
-    /// The column below the place in PD's bar to which the question goes: the target's, if the bar
-    /// lists the stores.
+    /// The column above which the request meets PD's bar: the target's, if the bar lists stores.
     pub asked_at: usize,
     /// The address, or the error.
     pub answer: Result<String, GetStoreError>,
@@ -138,7 +147,7 @@ pub struct Lookup {
     pub log: Option<LookupLine>,
 }
 
-/// The worst line that failed lookups have left in a store's log, and how often.
+/// The most severe line that failed lookups have left in a store's log, and its count.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LookupLine {
     pub level: Level,
@@ -147,71 +156,129 @@ pub struct LookupLine {
 }
 
 impl Lookup {
-    /// The lookup that a scene spells out: one that fails. A scene about lookups also has one that
-    /// was given up, or else one that has just succeeded.
+    /// The lookup that a scene draws in full, which is normally a failing one. A scene about
+    /// lookups can also show one that was given up, or else one that has just succeeded.
     pub(super) fn of(view: &ClusterView, columns: &[Column], scene: &Scene) -> Option<Lookup> {
         if scene.region().is_some() || !scene.layers.has(Layer::Caches) {
             return None;
         }
-        let (matrix, is_subject) = (&view.matrix, scene.subject == Subject::Lookups);
-        let is_named = |store: StoreId| scene.stores.contains(&store);
-        let is_listed = |arc: &&_| is_subject || matrix.failing_lookups().any(|it| it == *arc);
-        let end = |arc: &FailedResolves| {
-            if arc.state == AskState::Blacklisted {
-                return Some(CacheState::Blacklisted);
-            }
-            let mut cache = columns.iter().flat_map(|column| &column.cache);
-            let given_up = (arc.from, arc.to, CacheState::GivenUp);
-            cache.find(|it| (it.owner, it.target, it.state) == given_up).map(|it| it.state)
-        };
-        let asked_at = |column: usize, target: StoreId| {
-            let own = columns.iter().position(|it| it.stores.contains(&target));
-            if is_subject { own.unwrap_or(column) } else { column }
-        };
-        let failed =
-            matrix.arcs.iter().filter(|arc| arc.state == AskState::Asking || end(arc).is_some());
-        let failed = failed.filter(is_listed);
-        let failed = failed.max_by_key(|arc| {
-            (arc.state == AskState::Asking, is_named(arc.from), Reverse(arc.from), arc.to)
-        });
-        if let Some(arc) = failed {
-            let error = match matrix.lane(arc.to).map(|lane| lane.standing) {
-                Some(Standing::Known(StoreStatus::Tombstone)) => GetStoreError::Tombstone,
-                Some(Standing::Known(_)) if arc.state == AskState::Asking => {
-                    GetStoreError::Unreachable
-                }
-                Some(Standing::Known(_) | Standing::Unknown) | None => GetStoreError::NotFound,
-            };
-            let column = running(columns, arc.from)?;
-            return Some(Lookup {
-                column,
-                target: arc.to,
-                asked_at: asked_at(column, arc.to),
-                answer: Err(last_error(view, arc.from, arc.to).unwrap_or(error)),
-                failures: arc.count,
-                end: end(arc),
-                // The warning speaks of a retry, which is over once the store has given up.
-                log: if end(arc) == Some(CacheState::GivenUp) { None } else { log_line(arc) },
-            });
+        if let Some(failed) = most_relevant_failure(view, columns, scene) {
+            return Lookup::from_failure(failed, view, columns, scene);
         }
+        if scene.subject == Subject::Lookups {
+            return Lookup::recent_success(view, columns, scene);
+        }
+        None
+    }
 
-        let panels = view.resolvers.iter().filter(|panel| is_subject && is_named(panel.store));
-        let answers = panels.flat_map(|panel| {
-            panel
-                .lines
-                .iter()
-                .filter_map(|line| Some((panel.store, line.target, line.entry.as_ref()?)))
+    /// A failed lookup with PD's error; `None` if the store that asked no longer runs.
+    fn from_failure(
+        failed: &FailedResolves,
+        view: &ClusterView,
+        columns: &[Column],
+        scene: &Scene,
+    ) -> Option<Lookup> {
+        let column = running(columns, failed.from)?;
+
+        // The connection has the error only while it backs off. Otherwise infer it from PD's
+        // record.
+        let inferred_error = match view.matrix.lane(failed.to).map(|store| store.standing) {
+            Some(Standing::Known(StoreStatus::Tombstone)) => GetStoreError::Tombstone,
+            Some(Standing::Known(_)) if failed.state == AskState::Asking => {
+                GetStoreError::Unreachable
+            }
+            Some(Standing::Known(_) | Standing::Unknown) | None => GetStoreError::NotFound,
+        };
+        let error = last_error(view, failed.from, failed.to).unwrap_or(inferred_error);
+
+        let final_state = final_state(failed, columns);
+        Some(Lookup {
+            column,
+            target: failed.to,
+            asked_at: pd_column(column, failed.to, columns, scene),
+            answer: Err(error),
+            failures: failed.count,
+            end: final_state,
+            // The warning announces a retry, which is untrue once the store has given up.
+            log: if final_state == Some(CacheState::GivenUp) { None } else { log_line(failed) },
+        })
+    }
+
+    /// The latest successful lookup by one of the scene's stores, if it is recent.
+    fn recent_success(view: &ClusterView, columns: &[Column], scene: &Scene) -> Option<Lookup> {
+        let resolvers =
+            view.resolvers.iter().filter(|resolver| scene.stores.contains(&resolver.store));
+        let answers = resolvers.flat_map(|resolver| {
+            let targets = resolver.lines.iter();
+            targets
+                .filter_map(|cached| Some((resolver.store, cached.target, cached.entry.as_ref()?)))
         });
-        let (store, target, (address, at)) = answers.max_by_key(|(.., (_, at))| *at)?;
-        let column = running(columns, store)?;
-        // A success would distract from another entry that is wrong.
-        if columns[column].cache.iter().any(|it| it.state.rank() == 2 && it.target != target) {
+        let (store, target, (address, resolved_at)) =
+            answers.max_by_key(|(.., (_, resolved_at))| *resolved_at)?;
+        if view.at.since(*resolved_at) >= ANSWER_SHOWN_MS {
             return None;
         }
-        let (answer, asked_at) = (Ok(address.clone()), asked_at(column, target));
-        let lookup = Lookup { column, target, asked_at, answer, failures: 0, end: None, log: None };
-        (view.at.since(*at) < ANSWER_SHOWN_MS).then_some(lookup)
+
+        // A success would distract from another entry that is wrong.
+        let column = running(columns, store)?;
+        let is_wrong =
+            |entry: &CacheEntry| matches!(entry.state, CacheState::Dialing | CacheState::Stale);
+        if columns[column].cache.iter().any(|entry| is_wrong(entry) && entry.target != target) {
+            return None;
+        }
+
+        Some(Lookup {
+            column,
+            target,
+            asked_at: pd_column(column, target, columns, scene),
+            answer: Ok(address.clone()),
+            failures: 0,
+            end: None,
+            log: None,
+        })
     }
+}
+
+/// The failed lookup to draw: preferably one that is still retried, and then one by a store that
+/// the scene names. Only a scene about lookups also shows those that are no longer a fault.
+fn most_relevant_failure<'a>(
+    view: &'a ClusterView,
+    columns: &[Column],
+    scene: &Scene,
+) -> Option<&'a FailedResolves> {
+    let is_candidate = |lookup: &&FailedResolves| {
+        let is_retried_or_given_up =
+            lookup.state == AskState::Asking || final_state(lookup, columns).is_some();
+        let is_fault = || view.matrix.failing_lookups().any(|failing| failing == *lookup);
+        is_retried_or_given_up && (scene.subject == Subject::Lookups || is_fault())
+    };
+    view.matrix.arcs.iter().filter(is_candidate).max_by_key(|lookup| {
+        let is_named = scene.stores.contains(&lookup.from);
+        (lookup.state == AskState::Asking, is_named, Reverse(lookup.from), lookup.to)
+    })
+}
+
+/// `Blacklisted` or `GivenUp`, if the store has stopped asking for one of these reasons.
+fn final_state(lookup: &FailedResolves, columns: &[Column]) -> Option<CacheState> {
+    if lookup.state == AskState::Blacklisted {
+        return Some(CacheState::Blacklisted);
+    }
+    let mut entries = columns.iter().flat_map(|column| &column.cache);
+    let has_given_up = entries.any(|entry| {
+        entry.owner == lookup.from
+            && entry.target == lookup.to
+            && entry.state == CacheState::GivenUp
+    });
+    has_given_up.then_some(CacheState::GivenUp)
+}
+
+/// The column above which a request from `column` meets PD's bar. In a scene about lookups, the
+/// request points at PD's record of the target. Otherwise it goes straight up.
+fn pd_column(column: usize, target: StoreId, columns: &[Column], scene: &Scene) -> usize {
+    if scene.subject != Subject::Lookups {
+        return column;
+    }
+    columns.iter().position(|column| column.stores.contains(&target)).unwrap_or(column)
 }
 
 fn log_line(arc: &FailedResolves) -> Option<LookupLine> {
@@ -224,7 +291,7 @@ fn log_line(arc: &FailedResolves) -> Option<LookupLine> {
 
 /// The error after which a store waits to ask again.
 fn last_error(view: &ClusterView, store: StoreId, target: StoreId) -> Option<GetStoreError> {
-    let panel = view.resolvers.iter().find(|panel| panel.store == store)?;
-    let line = panel.lines.iter().find(|line| line.target == target)?;
-    if let Link::BackingOff { error, .. } = line.link { error } else { None }
+    let resolver = view.resolvers.iter().find(|resolver| resolver.store == store)?;
+    let cached = resolver.lines.iter().find(|cached| cached.target == target)?;
+    if let Link::BackingOff { error, .. } = cached.link { error } else { None }
 }

@@ -1,4 +1,9 @@
-//! The cards of a panel: one for each store, or one for several where room or interest is short.
+//! The columns of a panel. Each is drawn as a *card* for one store. If the width is short, or the
+//! stores do not matter to the scene, several stores are *merged* into one card.
+//!
+//! A *close-up* shows a single Region. A *bystander* is a store that is neither selected, nor named
+//! by the scene, nor has a replica of that Region; the other stores are *subjects*. A *lost zone*
+//! has several stores, all stopped. Widths are in *ems*, multiples of the font size.
 
 use commands::words::List;
 use sim::StoreId;
@@ -6,7 +11,7 @@ use sim::fault::Node;
 use sim::sorted::Order;
 use sim::store::Engine;
 
-use super::signs::{self, Sign};
+use super::signs::{self, Sign, StoreFaults};
 use super::{CacheEntry, Focus, Grid, Mark, Size};
 use crate::scene::{Scene, Subject};
 use crate::state::cluster_view::{Lane, PlanProgress, Space, Standing};
@@ -16,13 +21,26 @@ use crate::{ClusterView, EntityRef};
 /// More cards than this are hard to tell apart, however wide the picture is.
 const MOST_CARDS: usize = 16;
 
+/// The most cards for which the text shrinks, in a close-up and in a view of the whole cluster.
+const MAX_SIZED_CARDS_CLOSE_UP: usize = 8;
+const MAX_SIZED_CARDS: usize = MOST_CARDS - 4;
+
+/// The comfortable widths, in ems: of a card in a close-up, of any other card, and of the gutter.
+const CLOSE_UP_CARD_WIDTH: f64 = 5.6;
+const CARD_WIDTH: f64 = 3.9;
+const GUTTER_WIDTH: f64 = 9.0;
+
+/// The gap that is reserved beside each card, in ems.
+const CARD_GAP: f64 = 0.3;
+
 /// Unsafe recovery has waited unusually long for a report after this many milliseconds: stores
 /// report with their heartbeats, every ten seconds.
 const REPORT_OVERDUE_MS: u64 = 30_000;
 
+/// The card of one store, or of several merged stores.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Column {
-    /// Its stores; several if it is a fold.
+    /// Its stores; several if it is merged.
     pub stores: Vec<StoreId>,
     /// Their engine, if they have the same.
     pub engine: Option<Engine>,
@@ -47,18 +65,18 @@ pub struct Column {
     pub is_unheard: bool,
     /// Whether unsafe recovery has waited unusually long for a report from here.
     pub owes_report: bool,
-    /// The address cache, failing entries first. A fold has only those.
+    /// The address cache, failing entries first. A merged card has only those.
     pub cache: Vec<CacheEntry>,
     /// Whether the scene is about other stores.
     pub is_dimmed: bool,
-    /// Whether a close view has neither a replica nor an interest here.
+    /// Whether this is a close-up, and all its stores are bystanders.
     pub is_bystander: bool,
     pub replicas: usize,
     pub leaders: usize,
 }
 
 impl Column {
-    /// `TiKV 5` for one store, and `TiKV 1,2`, `TiKV ×4` or `×4` for a fold.
+    /// `TiKV 5` for one store, and `TiKV 1,2`, `TiKV ×4` or `×4` for several.
     pub fn name(&self) -> String {
         match self.engine {
             Some(engine) => format!("{} {}", engine.name(), self.number()),
@@ -66,7 +84,8 @@ impl Column {
         }
     }
 
-    /// The IDs of its stores if they are short, or else their count, which is easily misread.
+    /// The IDs of its stores if they are short. Otherwise their count, which is easily misread as
+    /// an ID.
     pub fn number(&self) -> String {
         let ids = List(&self.stores[..self.stores.len().min(4)]).to_string();
         if self.stores.len() == 1 || ids.len() <= "5,6,8".len() {
@@ -76,7 +95,7 @@ impl Column {
         }
     }
 
-    /// Whether a partition runs between this card and its neighbor.
+    /// Whether a network partition separates this card from its neighbor.
     pub fn is_cut_from(&self, neighbor: &Column) -> bool {
         self.partition != neighbor.partition
     }
@@ -90,7 +109,7 @@ impl Column {
         }
     }
 
-    /// The card's share of the width that is left when each has its least.
+    /// The card's share of the spare width, once each card has its minimum.
     pub(super) fn weight(&self, scene: &Scene) -> f64 {
         match scene.subject {
             _ if self.is_lost_zone => 0.45,
@@ -106,12 +125,11 @@ impl Column {
 /// The cards of a cluster.
 pub(super) struct Columns {
     pub(super) list: Vec<Column>,
-    /// The card of each lane of the matrix.
+    /// The index in `list` of each store's card, by store index.
     pub(super) of_lane: Vec<usize>,
 }
 
-/// The steps of folding. Each includes those before it. A bystander is a store that the scene does
-/// not name, and that has no replica of the Region in a close view.
+/// How far stores are merged into shared cards. Each level includes those before it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Folding {
     Nothing,
@@ -123,104 +141,131 @@ enum Folding {
     BystandersByZone,
     /// The same across zones.
     AllBystanders,
-    /// The other stores of a zone fold too, if they are in the same state.
+    /// Subjects of one zone share a card too, if they are in the same state.
     AlikeSubjects,
     /// One card for each engine, and one for the stopped stores.
     Engines,
 }
 
-/// The grid, and each cluster's cards. The text first shrinks as far as `size` allows; then stores
-/// are folded until they fit.
+/// Chooses the grid, and each cluster's cards. The text first shrinks as far as `size` allows, and
+/// then stores are merged until they fit.
 pub(super) fn fit(
     views: &[&ClusterView],
     scene: &Scene,
     focus: &Focus,
     size: Size,
 ) -> (Grid, Vec<Columns>) {
-    let is_contrast = views.len() > 1;
-    let folders: Vec<Folder<'_>> =
-        views.iter().map(|view| Folder::new(view, scene, focus, is_contrast)).collect();
-    // A contrast or a close view that names its stores needs no card for each of the others.
-    let least = if (is_contrast || scene.region().is_some()) && !scene.stores.is_empty() {
+    let is_side_by_side = views.len() > 1;
+    let mergers: Vec<Folder<'_>> =
+        views.iter().map(|view| Folder::new(view, scene, focus, is_side_by_side)).collect();
+
+    // A comparison or a close-up that names its stores needs no card for each of the others.
+    let min_level = if (is_side_by_side || scene.region().is_some()) && !scene.stores.is_empty() {
         Folding::AlikeBystanders
     } else {
         Folding::Nothing
     };
-    let count = folders.iter().map(|it| it.cards(least).len()).max().unwrap_or(1);
+
+    let card_count = mergers.iter().map(|merger| merger.cards(min_level).len()).max().unwrap_or(1);
     let wanted_ems = match scene.region() {
-        Some(_) => 5.6 * count.min(8) as f64,
-        None => 9.0 + 3.9 * count.min(MOST_CARDS - 4) as f64,
+        Some(_) => CLOSE_UP_CARD_WIDTH * card_count.min(MAX_SIZED_CARDS_CLOSE_UP) as f64,
+        None => GUTTER_WIDTH + CARD_WIDTH * card_count.min(MAX_SIZED_CARDS) as f64,
     };
     let grid = Grid::new(size, views.len(), wanted_ems);
-    let room = grid.room_for_cards(scene);
-    (grid, folders.iter().map(|folder| folder.fold_into(room, least)).collect())
+
+    let width = grid.room_for_cards(scene);
+    (grid, mergers.iter().map(|merger| merger.fold_into(width, min_level)).collect())
 }
 
-/// The facts that decide which stores of a cluster may share a card.
+/// Decides which stores of a cluster share a card. Its lists are by store index in the matrix.
 struct Folder<'a> {
     view: &'a ClusterView,
     scene: &'a Scene,
-    /// The signs and the partition of each lane.
-    signs: Vec<(Vec<Sign>, usize)>,
-    /// Whether each lane is no bystander.
+    signs: Vec<StoreFaults>,
+    /// Whether each store is a subject, and not a bystander.
     is_subject: Vec<bool>,
-    /// The number of members and of leaders on each lane.
-    counts: Vec<(usize, usize)>,
-    /// The zones whose stores are all stopped, each with the step from which it is folded.
+    counts: Vec<PeerCounts>,
+    /// The zones whose stores are all stopped, each with the level from which it is one card.
     lost_zones: Vec<(&'a str, Folding)>,
 }
 
-impl<'a> Folder<'a> {
-    fn new(view: &'a ClusterView, scene: &'a Scene, focus: &Focus, is_contrast: bool) -> Self {
-        let matrix = &view.matrix;
-        let row = scene.region().and_then(|region| matrix.row(region));
-        let selected = focus.selected.and_then(EntityRef::store);
-        let is_held =
-            |lane: &Lane| selected == Some(lane.store) || focus.unfolded.contains(&lane.store);
-        let is_named = |lane: &Lane| scene.stores.contains(&lane.store);
-        let is_subject = |(at, lane): (usize, &Lane)| {
-            is_held(lane) || is_named(lane) || row.is_some_and(|row| row.occupied.contains(&at))
+/// The numbers of members and leaders on one store.
+#[derive(Clone, Copy, Default)]
+struct PeerCounts {
+    members: usize,
+    leaders: usize,
+}
+
+/// Whether the user has selected a store, or points among its neighbors, so that it keeps its card.
+fn is_pinned(store: &Lane, focus: &Focus) -> bool {
+    focus.selected.and_then(EntityRef::store) == Some(store.store)
+        || focus.unfolded.contains(&store.store)
+}
+
+/// The zones whose stores are all stopped, each with the merge level from which it is one card.
+fn lost_zones<'a>(
+    stores: &'a [Lane],
+    scene: &Scene,
+    focus: &Focus,
+    is_side_by_side: bool,
+) -> Vec<(&'a str, Folding)> {
+    let mut lost_zones = Vec::new();
+    for zone in stores.chunk_by(|a, b| a.zone == b.zone) {
+        if zone.len() < 2 || zone[0].zone.is_empty() || !zone.iter().all(Lane::is_stopped) {
+            continue;
+        }
+
+        let is_named = zone.iter().any(|store| scene.stores.contains(&store.store));
+        let is_removed = zone.iter().all(Lane::is_gone) && !is_named;
+        let is_needed = zone.iter().any(|store| is_pinned(store, focus))
+            || scene.subject == Subject::States && is_named;
+        let level = if is_needed {
+            // The user or the scene points at these very stores, so merge them late.
+            Folding::BystandersByZone
+        } else if is_side_by_side || is_removed {
+            // A comparison needs its width for what differs, and a removed zone no longer matters.
+            Folding::Nothing
+        } else if scene.region().is_some() {
+            // A close-up shows each store going dark, as long as there is room.
+            Folding::BystandersByZone
+        } else {
+            Folding::LostZones
         };
-        let mut lost_zones = Vec::new();
-        for zone in matrix.lanes.chunk_by(|a, b| a.zone == b.zone) {
-            if zone.len() < 2 || zone[0].zone.is_empty() || !zone.iter().all(Lane::is_stopped) {
-                continue;
-            }
-            // A contrast needs its room for what differs, and a removed zone is past. But a scene
-            // about PD's records of these very stores keeps them.
-            let is_past = zone.iter().all(Lane::is_gone) && !zone.iter().any(is_named);
-            let is_needed = zone.iter().any(is_held)
-                || scene.subject == Subject::States && zone.iter().any(is_named);
-            let from = if is_needed {
-                Folding::BystandersByZone
-            } else if is_contrast || is_past {
-                Folding::Nothing
-            } else if scene.region().is_some() {
-                // A close view shows the zone going dark, as long as there is room for it.
-                Folding::BystandersByZone
-            } else {
-                Folding::LostZones
-            };
-            lost_zones.push((zone[0].zone.as_str(), from));
+        lost_zones.push((zone[0].zone.as_str(), level));
+    }
+    lost_zones
+}
+
+impl<'a> Folder<'a> {
+    /// Collects the facts about each store that are the same at every merge level.
+    fn new(view: &'a ClusterView, scene: &'a Scene, focus: &Focus, is_side_by_side: bool) -> Self {
+        let matrix = &view.matrix;
+        let close_up_row = scene.region().and_then(|region| matrix.row(region));
+        let is_subject = |(index, store): (usize, &Lane)| {
+            is_pinned(store, focus)
+                || scene.stores.contains(&store.store)
+                || close_up_row.is_some_and(|row| row.occupied.contains(&index))
+        };
+
+        let mut counts = vec![PeerCounts::default(); matrix.lanes.len()];
+        for (index, state) in matrix.rows.iter().flat_map(|row| Mark::all(row, matrix)) {
+            counts[index].members += usize::from(state != Mark::Stray);
+            counts[index].leaders += usize::from(state == Mark::Leader);
         }
-        let mut counts = vec![(0, 0); matrix.lanes.len()];
-        for (lane, mark) in matrix.rows.iter().flat_map(|row| Mark::all(row, matrix)) {
-            counts[lane].0 += usize::from(mark != Mark::Stray);
-            counts[lane].1 += usize::from(mark == Mark::Leader);
-        }
+
         Folder {
             view,
             counts,
             scene,
             signs: signs::of_lanes(view, scene),
             is_subject: matrix.lanes.iter().enumerate().map(is_subject).collect(),
-            lost_zones,
+            lost_zones: lost_zones(&matrix.lanes, scene, focus, is_side_by_side),
         }
     }
 
-    /// The cards of the finest folding, from `least` on, that fits into `room` ems.
-    fn fold_into(&self, room: f64, least: Folding) -> Columns {
-        let steps = [
+    /// The cards of the lowest merge level, from `min_level` on, that fit into `max_width` ems.
+    fn fold_into(&self, max_width: f64, min_level: Folding) -> Columns {
+        let levels = [
             Folding::Nothing,
             Folding::LostZones,
             Folding::AlikeBystanders,
@@ -228,55 +273,66 @@ impl<'a> Folder<'a> {
             Folding::AllBystanders,
             Folding::AlikeSubjects,
         ];
-        for folding in steps.into_iter().filter(|folding| *folding >= least) {
-            let cards = self.cards(folding);
+        for level in levels.into_iter().filter(|level| *level >= min_level) {
+            let cards = self.cards(level);
             if cards.len() > MOST_CARDS {
                 continue;
             }
-            let folded = self.columns(&cards, folding);
-            let width: f64 = folded.list.iter().map(|it| it.least_width(self.scene) + 0.3).sum();
-            if width <= room {
-                return folded;
+            let columns = self.columns(&cards, level);
+            let width: f64 =
+                columns.list.iter().map(|column| column.least_width(self.scene) + CARD_GAP).sum();
+            if width <= max_width {
+                return columns;
             }
         }
         self.columns(&self.cards(Folding::Engines), Folding::Engines)
     }
 
-    fn is_in_lost_zone(&self, lane: &Lane, folding: Folding) -> bool {
-        let folds = |(zone, from): &(&str, Folding)| *zone == lane.zone && *from <= folding;
-        folding < Folding::Engines && self.lost_zones.iter().any(folds)
+    /// Whether the store's whole zone is one card at this level.
+    fn is_in_lost_zone(&self, store: &Lane, level: Folding) -> bool {
+        let is_merged =
+            |(zone, from_level): &(&str, Folding)| *zone == store.zone && level >= *from_level;
+        level < Folding::Engines && self.lost_zones.iter().any(is_merged)
     }
 
-    /// The lanes of each card.
-    fn cards(&self, folding: Folding) -> Vec<Vec<usize>> {
+    /// The store indexes of each card at a merge level.
+    fn cards(&self, level: Folding) -> Vec<Vec<usize>> {
         let mut cards: Vec<Vec<usize>> = Vec::new();
-        for lane in 0..self.view.matrix.lanes.len() {
-            // Without folding, a thousand stores would each be compared with all the others.
-            let candidates = cards.len().saturating_sub(MOST_CARDS + 1);
-            match cards[candidates..].iter_mut().find(|it| self.can_share(it[0], lane, folding)) {
-                Some(card) => card.push(lane),
-                None => cards.push(vec![lane]),
+        for index in 0..self.view.matrix.lanes.len() {
+            // Try only the last cards, or a thousand stores would be compared with each other.
+            // A level with more cards than this is rejected anyway.
+            let first_candidate = cards.len().saturating_sub(MOST_CARDS + 1);
+            match cards[first_candidate..]
+                .iter_mut()
+                .find(|card| self.can_share(card[0], index, level))
+            {
+                Some(card) => card.push(index),
+                None => cards.push(vec![index]),
             }
         }
         cards
     }
 
-    fn can_share(&self, first: usize, second: usize, folding: Folding) -> bool {
-        let (a, b) = (&self.view.matrix.lanes[first], &self.view.matrix.lanes[second]);
-        if self.is_in_lost_zone(a, folding) || self.is_in_lost_zone(b, folding) {
+    /// Whether the stores with these two indexes share a card at a merge level.
+    fn can_share(&self, first: usize, second: usize, level: Folding) -> bool {
+        let stores = &self.view.matrix.lanes;
+        let (a, b) = (&stores[first], &stores[second]);
+        if self.is_in_lost_zone(a, level) || self.is_in_lost_zone(b, level) {
             return a.zone == b.zone;
         }
         if a.process != b.process {
             return false;
         }
-        let kinds = |lane: usize| self.signs[lane].0.iter().map(std::mem::discriminant);
+
+        let badge_kinds =
+            |index: usize| self.signs[index].badges.iter().map(std::mem::discriminant);
         let is_alike = a.zone == b.zone
             && (a.engine, a.standing) == (b.engine, b.standing)
-            && self.signs[first].1 == self.signs[second].1
-            && kinds(first).eq(kinds(second));
+            && self.signs[first].partition == self.signs[second].partition
+            && badge_kinds(first).eq(badge_kinds(second));
         let are_bystanders = !self.is_subject[first] && !self.is_subject[second];
         let are_subjects = self.is_subject[first] && self.is_subject[second];
-        match folding {
+        match level {
             Folding::Nothing | Folding::LostZones => false,
             Folding::AlikeBystanders => are_bystanders && is_alike,
             Folding::BystandersByZone => are_bystanders && a.zone == b.zone,
@@ -286,62 +342,88 @@ impl<'a> Folder<'a> {
         }
     }
 
-    fn columns(&self, cards: &[Vec<usize>], folding: Folding) -> Columns {
-        let mut of_lane = vec![0; self.view.matrix.lanes.len()];
+    /// Builds a column for each card, which is given as a list of store indexes.
+    fn columns(&self, cards: &[Vec<usize>], level: Folding) -> Columns {
+        let mut column_of_store = vec![0; self.view.matrix.lanes.len()];
         for (column, card) in cards.iter().enumerate() {
-            for lane in card {
-                of_lane[*lane] = column;
+            for store_index in card {
+                column_of_store[*store_index] = column;
             }
         }
-        Columns { list: cards.iter().map(|card| self.column(card, folding)).collect(), of_lane }
+        Columns {
+            list: cards.iter().map(|card| self.column(card, level)).collect(),
+            of_lane: column_of_store,
+        }
     }
 
-    fn column(&self, card: &[usize], folding: Folding) -> Column {
+    /// Summarizes the stores with the indexes in `card` as one column.
+    fn column(&self, card: &[usize], level: Folding) -> Column {
         let view = self.view;
-        let lanes: Vec<&Lane> = card.iter().map(|at| &view.matrix.lanes[*at]).collect();
-        let stores: Vec<StoreId> = lanes.iter().map(|lane| lane.store).collect();
-        let standing = shared(lanes.iter().map(|lane| lane.standing));
-        let mut signs: Vec<Sign> = card.iter().flat_map(|at| self.signs[*at].0.clone()).collect();
-        if standing.is_none() && !lanes[0].is_stopped() {
-            // PD's bar has one state for a card, so the fold itself names the others.
-            signs.extend(lanes.iter().filter(|it| !it.is_up()).map(|it| Sign::Record(it.standing)));
+        let stores: Vec<&Lane> = card.iter().map(|&index| &view.matrix.lanes[index]).collect();
+        let ids: Vec<StoreId> = stores.iter().map(|store| store.store).collect();
+        let pd_status = shared(stores.iter().map(|store| store.standing));
+
+        let recovery = &view.pd.recovery;
+        let is_overdue = view.is_recovering() && view.at.since(recovery.since) > REPORT_OVERDUE_MS;
+        let mut reports = recovery.stores.iter().filter(|report| ids.contains(&report.store));
+        let named = &self.scene.stores;
+        Column {
+            engine: shared(stores.iter().map(|store| store.engine)),
+            zone: shared(stores.iter().map(|store| &store.zone)).cloned().unwrap_or_default(),
+            is_running: !stores[0].is_stopped(),
+            is_lost_zone: self.is_in_lost_zone(stores[0], level),
+            standing: pd_status,
+            space: stores.iter().map(|store| store.space).max().unwrap_or(Space::Enough),
+            disk_percent: card
+                .iter()
+                .map(|&index| view.matrix.disk_percent[index])
+                .max()
+                .unwrap_or(0),
+            signs: self.card_badges(card, &stores, pd_status),
+            partition: shared(card.iter().map(|&index| self.signs[index].partition)).unwrap_or(0),
+            is_unheard: ids
+                .iter()
+                .any(|id| view.matrix.link(*id, Node::Pd) == Some(LinkFault::Cut)),
+            owes_report: is_overdue
+                && reports.any(|report| report.progress != PlanProgress::Reported),
+            cache: CacheEntry::all(view, &ids),
+            is_dimmed: !named.is_empty() && !ids.iter().any(|id| named.contains(id)),
+            is_bystander: self.scene.region().is_some()
+                && !card.iter().any(|&index| self.is_subject[index]),
+            replicas: card.iter().map(|&index| self.counts[index].members).sum(),
+            leaders: card.iter().map(|&index| self.counts[index].leaders).sum(),
+            stores: ids,
         }
-        signs.order();
-        signs.dedup();
-        // One failing lookup stands for the others.
-        signs.dedup_by(|later, kept| {
-            let are_lookups = matches!((*later, *kept), (Sign::NoAddress(_), Sign::NoAddress(_)));
+    }
+
+    /// The fault badges of all stores on a card, the worst first. `card` has the indexes of
+    /// `stores`, and `common_status` is their status in PD if they agree.
+    fn card_badges(
+        &self,
+        card: &[usize],
+        stores: &[&Lane],
+        common_status: Option<Standing>,
+    ) -> Vec<Sign> {
+        let mut badges: Vec<Sign> =
+            card.iter().flat_map(|&index| self.signs[index].badges.clone()).collect();
+        if common_status.is_none() && !stores[0].is_stopped() {
+            // PD's bar can show only one status for a card, so badges show those that are not Up.
+            let not_up = stores.iter().filter(|store| !store.is_up());
+            badges.extend(not_up.map(|store| Sign::Record(store.standing)));
+        }
+        badges.order();
+        badges.dedup();
+
+        // Of several failing lookups, show only the last.
+        badges.dedup_by(|later, earlier| {
+            let are_lookups =
+                matches!((*later, *earlier), (Sign::NoAddress(_), Sign::NoAddress(_)));
             if are_lookups {
-                *kept = *later;
+                *earlier = *later;
             }
             are_lookups
         });
-        let recovery = &view.pd.recovery;
-        let is_overdue = view.is_recovering() && view.at.since(recovery.since) > REPORT_OVERDUE_MS;
-        let mut reports = recovery.stores.iter().filter(|one| stores.contains(&one.store));
-        let named = &self.scene.stores;
-        Column {
-            engine: shared(lanes.iter().map(|lane| lane.engine)),
-            zone: shared(lanes.iter().map(|lane| &lane.zone)).cloned().unwrap_or_default(),
-            is_running: !lanes[0].is_stopped(),
-            is_lost_zone: self.is_in_lost_zone(lanes[0], folding),
-            standing,
-            space: lanes.iter().map(|lane| lane.space).max().unwrap_or(Space::Enough),
-            disk_percent: card.iter().map(|at| view.matrix.disk_percent[*at]).max().unwrap_or(0),
-            signs,
-            partition: shared(card.iter().map(|at| self.signs[*at].1)).unwrap_or(0),
-            is_unheard: stores
-                .iter()
-                .any(|it| view.matrix.link(*it, Node::Pd) == Some(LinkFault::Cut)),
-            owes_report: is_overdue && reports.any(|one| one.progress != PlanProgress::Reported),
-            cache: CacheEntry::all(view, &stores),
-            is_dimmed: !named.is_empty() && !stores.iter().any(|store| named.contains(store)),
-            is_bystander: self.scene.region().is_some()
-                && !card.iter().any(|at| self.is_subject[*at]),
-            replicas: card.iter().map(|at| self.counts[*at].0).sum(),
-            leaders: card.iter().map(|at| self.counts[*at].1).sum(),
-            stores,
-        }
+        badges
     }
 }
 

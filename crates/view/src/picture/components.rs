@@ -6,7 +6,7 @@ use sim::health::Code;
 use crate::ClusterView;
 use crate::state::cluster_view::PdMember;
 
-/// The stripe above PD's bar.
+/// The band above PD's bar, with TiDB and the PD servers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Components {
     /// The error that TiDB's clients get if the present state lasts.
@@ -16,6 +16,7 @@ pub struct Components {
 }
 
 impl Components {
+    /// Derives the SQL error that clients get from the findings, and lists PD's members.
     pub(super) fn of(view: &ClusterView) -> Components {
         // A Region that is only electing gets its leader before a client gives up.
         let error = if !view.pd.gives_timestamps {

@@ -1,5 +1,6 @@
-//! The picture of a real cluster. Its files tell members and PD's states of the stores, but no
-//! logs, messages or address caches. To draw those idle would claim that they are well.
+//! The picture of a real cluster, from its files. They contain the members and the stores' status
+//! in PD, but no logs, messages or address caches. Those are omitted, because drawing them idle
+//! would suggest that they are healthy. A *card* is the column of one store or several.
 
 use sim::store::Engine;
 use sim::{RegionId, StoreId};
@@ -34,12 +35,12 @@ pub struct FileStores {
     pub would_help: bool,
 }
 
-/// A row: tables of which there is the same to say.
+/// A row: one table, or several with the same state.
 #[derive(Clone, Debug)]
 pub struct FileTables {
     /// The words left of the row.
     pub caption: Caption,
-    /// The worst of their members in each card.
+    /// The state of their worst member on each card.
     pub marks: Vec<Option<Mark>>,
     /// Whether some of their Regions have no majority.
     pub is_unavailable: bool,
@@ -57,10 +58,12 @@ pub struct Caption {
 /// Lays out the cards and rows. The picture is as high as its rows need, and wider than `width`
 /// only if the cards do not fit.
 pub fn of_files(cards: &[FileStores], rows: &[FileTables], width: u32, font: u32) -> Picture {
-    let (scene, em) = (Scene::default(), f64::from(font) / Grid::SMALL);
+    let scene = Scene::default();
+    let em = f64::from(font) / Grid::SMALL;
     let width = width.max(((GUTTER + CARD * cards.len() as f64) * em) as u32);
     let height = ((FRAME + ROW * rows.len() as f64) * em) as u32;
     let grid = Grid::new(Size { width, height, font }, 1, f64::MAX);
+
     let columns: Vec<Column> = cards.iter().map(column).collect();
     let panel = Panel {
         cluster: 0,
@@ -74,13 +77,18 @@ pub fn of_files(cards: &[FileStores], rows: &[FileTables], width: u32, font: u32
         columns,
         lookup: None,
         opened: None,
-        blocks: rows.iter().enumerate().map(|(at, tables)| block(at, tables, cards)).collect(),
+        blocks: rows
+            .iter()
+            .enumerate()
+            .map(|(index, tables)| block(index, tables, cards))
+            .collect(),
         rest: None,
         messages: Vec::new(),
     };
     Picture { scene, grid, panels: vec![panel], selected: None, is_of_files: true }
 }
 
+/// The column of a card. Whatever the files do not contain gets a neutral value.
 fn column(card: &FileStores) -> Column {
     Column {
         stores: card.stores.clone(),
@@ -103,30 +111,32 @@ fn column(card: &FileStores) -> Column {
     }
 }
 
-fn block(place: usize, tables: &FileTables, cards: &[FileStores]) -> Block {
+/// The block with the single row for `tables`. `index` is the row's position in the picture.
+fn block(index: usize, tables: &FileTables, cards: &[FileStores]) -> Block {
     let mut members = Vec::new();
-    for (column, (card, mark)) in cards.iter().zip(&tables.marks).enumerate() {
-        let Some(mark) = *mark else { continue };
+    for (column, (card, state)) in cards.iter().zip(&tables.marks).enumerate() {
+        let Some(state) = *state else { continue };
         let engine = card.engine.unwrap_or(Engine::TiKv);
         let costs_majority = tables.is_unavailable && card.is_failed && engine == Engine::TiKv;
         members.push(Member {
             column,
             store: card.stores[0],
             engine,
-            mark,
+            mark: state,
             is_learner: engine == Engine::TiFlash,
             is_destroyed: false,
             leads: 0,
             is_candidate: false,
             link: None,
-            is_harmful: costs_majority || mark == Mark::Dead && !card.is_failed,
+            is_harmful: costs_majority || state == Mark::Dead && !card.is_failed,
             log: None,
         });
     }
+
     let grade = tables.caption.fault.as_ref().map(|(grade, _)| *grade);
     let row = Row {
-        // A row stands for any number of Regions, so its place serves as the key of its shapes.
-        regions: vec![RegionId(place as u64)],
+        // The row stands for many Regions, so its index serves as the key of its shapes.
+        regions: vec![RegionId(index as u64)],
         members,
         is_index: false,
         condition: match grade {

@@ -1,7 +1,8 @@
-//! Which regions are looked for: `dead store:5`, `orders -learner`, `1000-1040 differs`.
+//! The filter for Regions that the user types: `dead store:5`, `orders -learner`, `1000-1040`.
 //!
-//! Words of one kind widen (region ids, stores, tables), words that say something of a region
-//! narrow, and a `-` before a word leaves out what it finds.
+//! Region IDs, stores and tables are alternatives within their kind: a Region must match one term
+//! of each kind that is given. It must have every flag that is named, such as `dead` or `differs`.
+//! A `-` before a term excludes the Regions that match it.
 
 use sim::StoreId;
 use text::text;
@@ -11,7 +12,7 @@ use crate::state::marks::State;
 use crate::Lang;
 use crate::state::cluster_view::{Lane, RegionRow, Shape};
 
-/// What is looked for. The default finds every region.
+/// A parsed filter. The default matches every Region.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Filter {
     words: Vec<Wanted>,
@@ -27,12 +28,12 @@ struct Wanted {
 enum What {
     /// Region ids, both ends included.
     Regions(u64, u64),
-    /// Regions with a peer there.
+    /// Regions with a peer on this store.
     Store(StoreId),
     /// Tables whose name contains this.
     Table(String),
     State(State),
-    /// The worlds differ.
+    /// Regions in which the compared clusters differ.
     Differs,
 }
 
@@ -42,7 +43,7 @@ pub struct FilterError {
     pub wanted: WantedWord,
 }
 
-/// What a word should have been.
+/// The kind of word that the parser expected.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum WantedWord {
     /// A store's number.
@@ -51,30 +52,32 @@ pub enum WantedWord {
     Regions,
     /// The end of a range that is not before its beginning.
     Ascending,
-    /// A state or a part of a table's name: these begin like it, or are all there are.
+    /// A flag or a part of a table's name, with suggestions.
     StateOrTable(Vec<String>),
 }
 
-/// The word for regions in which the worlds differ.
+/// The word for Regions in which the compared clusters differ.
 pub const DIFFERS: &str = "differs";
 
-/// Reads a filter. `tables` are the names of all tables.
+/// Parses a filter. `tables` are the names of all tables.
 ///
 /// # Errors
-/// The first word that is none, and what would be right.
+/// The first invalid word, and what was expected in its place.
 pub fn parse(text: &str, tables: &[&str]) -> Result<Filter, FilterError> {
-    let words = text.split_whitespace().map(|word| {
+    let terms = text.split_whitespace().map(|word| {
         let (is_excluded, rest) = match word.strip_prefix(['-', '!']) {
             Some(rest) => (true, rest),
             None => (false, word),
         };
-        let what = read(rest, tables);
-        what.map(|what| Wanted { what, is_excluded })
-            .map_err(|wanted| FilterError { word: word.to_owned(), wanted })
+        match read(rest, tables) {
+            Ok(criterion) => Ok(Wanted { what: criterion, is_excluded }),
+            Err(expected) => Err(FilterError { word: word.to_owned(), wanted: expected }),
+        }
     });
-    Ok(Filter { words: words.collect::<Result<_, _>>()? })
+    Ok(Filter { words: terms.collect::<Result<_, _>>()? })
 }
 
+/// Parses `kind:value`, Region IDs, the short forms `s5` and `r12`, a flag, or a table's name.
 fn read(word: &str, tables: &[&str]) -> Result<What, WantedWord> {
     let word = word.to_ascii_lowercase();
     if let Some((kind, value)) = word.split_once(':') {
@@ -86,14 +89,15 @@ fn read(word: &str, tables: &[&str]) -> Result<What, WantedWord> {
             _ => Err(near(value, tables)),
         };
     }
+
     if word.starts_with(|first: char| first.is_ascii_digit()) {
         return regions(&word);
     }
-    let number = |prefix: char| word.strip_prefix(prefix).filter(|rest| is_number(rest));
-    if let Some(id) = number('s') {
+    let number_after = |prefix: char| word.strip_prefix(prefix).filter(|rest| is_number(rest));
+    if let Some(id) = number_after('s') {
         return store(id);
     }
-    if let Some(id) = number('r') {
+    if let Some(id) = number_after('r') {
         return regions(id);
     }
     state(&word).map_or_else(|| table(&word, tables), Ok)
@@ -107,6 +111,7 @@ fn store(text: &str) -> Result<What, WantedWord> {
     text.parse().map(|id| What::Store(StoreId(id))).map_err(|_| WantedWord::Store)
 }
 
+/// Parses one Region ID, or a range such as `10-20` or `10..20`.
 fn regions(text: &str) -> Result<What, WantedWord> {
     let id = |text: &str| text.parse::<u64>().map_err(|_| WantedWord::Regions);
     let (first, last) = match text.split_once("..").or_else(|| text.split_once('-')) {
@@ -124,80 +129,85 @@ fn state(word: &str) -> Option<What> {
 }
 
 fn table(word: &str, tables: &[&str]) -> Result<What, WantedWord> {
-    let is_there = !word.is_empty() && tables.iter().any(|name| name.contains(word));
-    if is_there { Ok(What::Table(word.to_owned())) } else { Err(near(word, tables)) }
+    let exists = !word.is_empty() && tables.iter().any(|name| name.contains(word));
+    if exists { Ok(What::Table(word.to_owned())) } else { Err(near(word, tables)) }
 }
 
-/// The states and tables that begin like a word, or all.
+/// The flags and tables that share their first two characters with `word`, or else all of them.
 fn near(word: &str, tables: &[&str]) -> WantedWord {
-    let states = State::ALL.iter().map(|state| state.name()).chain([DIFFERS]);
-    let all: Vec<&str> = states.chain(tables.iter().copied()).collect();
-    let begins = |known: &&str| {
-        let share = word.chars().zip(known.chars()).take_while(|(a, b)| a == b).count();
-        2 <= share
+    let flags = State::ALL.iter().map(|flag| flag.name()).chain([DIFFERS]);
+    let known: Vec<&str> = flags.chain(tables.iter().copied()).collect();
+    let begins_alike = |name: &&str| {
+        let common_prefix = word.chars().zip(name.chars()).take_while(|(a, b)| a == b).count();
+        common_prefix >= 2
     };
-    let mut near: Vec<&str> = all.iter().copied().filter(begins).collect();
-    if near.is_empty() {
-        near = all;
+    let mut similar: Vec<&str> = known.iter().copied().filter(begins_alike).collect();
+    if similar.is_empty() {
+        similar = known;
     }
-    WantedWord::StateOrTable(near.into_iter().map(str::to_owned).collect())
+    WantedWord::StateOrTable(similar.into_iter().map(str::to_owned).collect())
 }
 
 impl Filter {
-    /// Whether it finds every region.
+    /// Whether it has no terms, and so matches every Region.
     pub fn is_empty(&self) -> bool {
         self.words.is_empty()
     }
 
-    /// Whether it finds this region, which may differ between the worlds.
-    pub fn admits(&self, row: &RegionRow, lanes: &[Lane], differs: bool) -> bool {
-        // Whether any word of a kind was there, and whether any of them has found it.
-        let mut kinds = [(false, false); 3];
-        for Wanted { what, is_excluded } in &self.words {
-            let found = what.finds(row, lanes, differs);
-            let kind = match what {
-                What::Regions(..) => Some(0),
-                What::Store(_) => Some(1),
-                What::Table(_) => Some(2),
-                What::State(_) | What::Differs => None,
-            };
-            match kind {
-                _ if *is_excluded && found => return false,
-                _ if *is_excluded => {}
-                Some(kind) => kinds[kind] = (true, kinds[kind].1 || found),
-                None if !found => return false,
-                None => {}
+    /// Whether a Region passes the filter. `differs` says whether the compared clusters differ in
+    /// that Region.
+    pub fn admits(&self, row: &RegionRow, stores: &[Lane], differs: bool) -> bool {
+        // For each kind of alternatives: whether any term matched; `None` if the filter has none.
+        let mut any_region = None;
+        let mut any_store = None;
+        let mut any_table = None;
+        for Wanted { what: criterion, is_excluded } in &self.words {
+            let is_match = criterion.finds(row, stores, differs);
+            if *is_excluded {
+                if is_match {
+                    return false;
+                }
+                continue;
             }
+            let any_of_kind = match criterion {
+                What::Regions(..) => &mut any_region,
+                What::Store(_) => &mut any_store,
+                What::Table(_) => &mut any_table,
+                What::State(_) | What::Differs if is_match => continue,
+                What::State(_) | What::Differs => return false,
+            };
+            *any_of_kind = Some(is_match || *any_of_kind == Some(true));
         }
-        kinds.iter().all(|(was_asked, found)| !was_asked || *found)
+        ![any_region, any_store, any_table].contains(&Some(false))
     }
 }
 
 impl What {
-    fn finds(&self, row: &RegionRow, lanes: &[Lane], differs: bool) -> bool {
+    /// Whether a Region meets this criterion. `differs` says whether the clusters differ in it.
+    fn finds(&self, row: &RegionRow, stores: &[Lane], differs: bool) -> bool {
         match self {
             What::Regions(first, last) => (*first..=*last).contains(&row.region.0),
-            What::Store(store) => {
-                let lane = lanes.iter().position(|lane| lane.store == *store);
-                let cell = lane.and_then(|lane| row.cells.get(lane));
+            What::Store(id) => {
+                let index = stores.iter().position(|store| store.store == *id);
+                let cell = index.and_then(|index| row.cells.get(index));
                 cell.is_some_and(|cell| !matches!(cell.shape, Shape::Empty | Shape::Tombstone))
             }
             What::Table(part) => row
                 .table
                 .as_ref()
                 .is_some_and(|name| name.to_ascii_lowercase().contains(part.as_str())),
-            What::State(state) => row.states.has(*state),
+            What::State(flag) => row.states.has(*flag),
             What::Differs => differs,
         }
     }
 }
 
-/// The text with a word, or without it if it has it: what a chip does.
+/// Adds a word to the filter's text, or removes it if it is there. A click on a chip does this.
 pub fn toggled(text: &str, word: &str) -> String {
     let mut words: Vec<&str> = text.split_whitespace().collect();
     match words.iter().position(|other| *other == word) {
-        Some(at) => {
-            words.remove(at);
+        Some(index) => {
+            words.remove(index);
         }
         None => words.push(word),
     }
@@ -209,7 +219,7 @@ pub fn has_word(text: &str, word: &str) -> bool {
 }
 
 impl FilterError {
-    /// What would be right.
+    /// The error message, which says what was expected.
     pub fn text(&self, lang: Lang) -> String {
         let word = &self.word;
         match &self.wanted {

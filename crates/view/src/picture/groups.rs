@@ -1,5 +1,7 @@
-//! The choice of rows: which Regions get one, which share one, and which are only counted. It is
-//! made once for all sides, so that they compare row by row.
+//! Chooses the rows of a picture: which Regions get a row, which share one as a *group*, and which
+//! are hidden and only counted. The choice is made once for all panels (one for each compared
+//! cluster), so that their rows line up. A *block* is the rows under one table's name. Heights are
+//! in *ems*, multiples of the font size.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -19,192 +21,228 @@ const MOST_ROWS: usize = 20;
 /// A cluster with no more Regions than this shows all of them.
 const FEW_REGIONS: usize = 8;
 
-/// Regions of one table that have the same marks in the same columns, on every side.
+/// The height of a row that shows one Region, and of one that shows a group.
+const REGION_ROW_HEIGHT: f64 = 1.45;
+const GROUP_ROW_HEIGHT: f64 = 1.3;
+
+/// The height that a table needs for its name and one line of status.
+const TABLE_LABEL_HEIGHT: f64 = 2.3;
+
+/// The gap below each block.
+const BLOCK_GAP: f64 = 0.25;
+
+/// Regions of one table that have the same replica states in the same columns, in every panel.
 #[derive(Clone)]
 pub(super) struct Group<'a> {
-    /// The Regions, by side. A side may lack them.
+    /// The Regions, by panel. A panel's cluster may lack them.
     pub(super) regions: Vec<Vec<&'a RegionRow>>,
-    /// The worst condition on any side.
+    /// The worst health in any panel.
     pub(super) condition: Condition,
+    /// Whether their replicas differ between the panels.
     pub(super) differs: bool,
     /// Equal for groups that look alike.
     look: usize,
     table: Option<TableId>,
     /// Whether they hold rows of a table, and not only indexes or TiDB's own data.
     has_rows: bool,
-    /// Whether the visitor has selected one of them, or an exercise points at it.
+    /// Whether the user has selected one of them, or an exercise points at it.
     is_held: bool,
+    /// Whether the scene names their table.
     is_named: bool,
 }
 
 impl Group<'_> {
-    /// The group's claim to a row.
+    /// A sort key: the greater it is, the more the group deserves a row.
     fn urgency(&self) -> (bool, bool, bool, Condition) {
         (self.is_held, self.condition == Condition::Broken, self.differs, self.condition)
     }
 }
 
-/// The rows of all sides.
+/// The rows of all panels.
 #[derive(Default)]
 pub(super) struct Plan<'a> {
-    /// The rows under each name.
+    /// The rows of each block.
     pub(super) blocks: Vec<Vec<Group<'a>>>,
     /// The groups that are only counted.
     pub(super) rest: Vec<Group<'a>>,
 }
 
-/// A Region's appearance on one side.
+/// A Region's appearance in one panel.
 #[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
 struct Look {
+    /// The column and state of each replica.
     marks: Vec<(usize, Mark)>,
     condition: Condition,
 }
 
-/// Groups the Regions no further than needed for a body that is `room` ems high.
+/// Chooses the most detailed rows that fit into `height` ems.
 pub(super) fn plan<'a>(
     views: &[&'a ClusterView],
     columns: &[Columns],
     scene: &Scene,
     focus: &Focus,
-    room: f64,
+    height: f64,
 ) -> Plan<'a> {
     let regions = aligned(views, scene, focus);
-    let grouped = |is_single| groups(&regions, views, columns, scene, focus, is_single);
+    let grouped = |one_per_region| groups(&regions, views, columns, scene, focus, one_per_region);
+    // These scenes have no rows, and only count the Regions.
     if scene.region().is_some() || scene.subject == Subject::Lookups {
         return Plan { blocks: Vec::new(), rest: grouped(false) };
     }
+
     let shows_all = focus.shows_all_regions || focus.only.is_some();
     let has_few = regions.len() <= FEW_REGIONS && scene.subject == Subject::default();
     let select = |groups| if shows_all || has_few { (groups, Vec::new()) } else { split(groups) };
-    // A table needs room for its name and for one line of status, unless the rows are tight.
-    let fits = |blocks: &[Vec<Group>], row: f64, least: f64| {
-        let heights = blocks.iter().map(|rows| (rows.len() as f64 * row).max(least) + 0.25);
-        blocks.iter().map(Vec::len).sum::<usize>() <= MOST_ROWS && heights.sum::<f64>() <= room
-    };
 
-    // A row for each Region.
+    // First choice: a row for each Region.
     if regions.len() <= 3 * MOST_ROWS {
-        let (shown, rest) = select(grouped(true));
+        let (shown, hidden) = select(grouped(true));
         let blocks = by_table(&shown, |_| true);
-        if fits(&blocks, 1.45, 2.3) {
-            return Plan { blocks, rest };
+        if blocks_fit(&blocks, REGION_ROW_HEIGHT, TABLE_LABEL_HEIGHT, height) {
+            return Plan { blocks, rest: hidden };
         }
     }
 
-    // A row for the Regions of a table that look alike. Then only troubled tables keep their names.
-    let (shown, mut rest) = select(grouped(false));
-    let keeps_name: [fn(&Group) -> bool; 4] = [
+    // Second choice: a row for each group, with fewer and fewer tables keeping their own block.
+    let (shown, mut hidden) = select(grouped(false));
+    let block_criteria: [fn(&Group) -> bool; 4] = [
         |_| true,
-        |it| it.is_held || it.differs || it.condition > Condition::Healthy,
-        |it| it.is_held || it.differs || it.condition == Condition::Broken,
-        |it| it.is_held,
+        |group| group.is_held || group.differs || group.condition > Condition::Healthy,
+        |group| group.is_held || group.differs || group.condition == Condition::Broken,
+        |group| group.is_held,
     ];
-    for keeps_name in keeps_name {
-        let blocks = by_table(&shown, keeps_name);
-        if fits(&blocks, 1.3, 0.0) {
-            return Plan { blocks, rest };
+    for keeps_block in block_criteria {
+        let blocks = by_table(&shown, keeps_block);
+        if blocks_fit(&blocks, GROUP_ROW_HEIGHT, 0.0, height) {
+            return Plan { blocks, rest: hidden };
         }
     }
 
-    // The most urgent rows alone.
+    // Last resort: one block with the most urgent groups.
     let mut rows = across_tables(shown.iter());
-    let most = (((room - 0.25) / 1.3) as usize).clamp(1, MOST_ROWS);
-    rest.extend(rows.drain(most.min(rows.len())..));
-    Plan { blocks: vec![rows], rest }
+    let max_rows = (((height - BLOCK_GAP) / GROUP_ROW_HEIGHT) as usize).clamp(1, MOST_ROWS);
+    hidden.extend(rows.drain(max_rows.min(rows.len())..));
+    Plan { blocks: vec![rows], rest: hidden }
 }
 
-/// The groups that get rows, and those that recede. If the scene names tables, those get the rows.
-/// Otherwise indexes and TiDB's own Regions get one only if they are worse off than every table.
+/// Whether the blocks have few enough rows, and fit into `height`.
+fn blocks_fit(blocks: &[Vec<Group>], row_height: f64, min_block_height: f64, height: f64) -> bool {
+    let row_count: usize = blocks.iter().map(Vec::len).sum();
+    let heights = blocks
+        .iter()
+        .map(|rows| (rows.len() as f64 * row_height).max(min_block_height) + BLOCK_GAP);
+    row_count <= MOST_ROWS && heights.sum::<f64>() <= height
+}
+
+/// Splits the groups into those that get a row, and those that are hidden. If the scene names
+/// tables, only those get rows. Indexes and TiDB's own Regions get one only if they are in a worse
+/// state than all table data. Pinned groups always get one.
 fn split(groups: Vec<Group<'_>>) -> (Vec<Group<'_>>, Vec<Group<'_>>) {
     let has_named = groups.iter().any(|group| group.is_named);
-    let is_meant = |group: &Group| !has_named || group.is_named;
-    let with_rows = groups.iter().filter(|group| group.has_rows && is_meant(group));
-    let worst = with_rows.map(|group| (group.condition, group.differs)).max();
+    let is_in_scene = |group: &Group| !has_named || group.is_named;
+    let table_data = groups.iter().filter(|group| group.has_rows && is_in_scene(group));
+    let worst_table_data = table_data.map(|group| (group.condition, group.differs)).max();
     groups.into_iter().partition(|group| {
-        let stands_out = Some((group.condition, group.differs)) > worst;
-        group.is_held || is_meant(group) && (group.has_rows || stands_out)
+        let is_worse = Some((group.condition, group.differs)) > worst_table_data;
+        group.is_held || is_in_scene(group) && (group.has_rows || is_worse)
     })
 }
 
-/// Each Region with its row on each side, in the order of the first side that has it. The Region of
-/// a close view is not among them.
+/// For each Region, its row in each panel's cluster; `None` where the cluster lacks it. Regions are
+/// in the order of their first appearance. Filtered Regions and that of a close-up are left out.
 fn aligned<'a>(
     views: &[&'a ClusterView],
     scene: &Scene,
     focus: &Focus,
 ) -> Vec<Vec<Option<&'a RegionRow>>> {
-    let mut places: BTreeMap<RegionId, usize> = BTreeMap::new();
+    let mut indexes: BTreeMap<RegionId, usize> = BTreeMap::new();
     let mut regions = Vec::new();
     let is_shown = |region| {
-        scene.region() != Some(region) && focus.only.as_ref().is_none_or(|it| it.contains(&region))
+        scene.region() != Some(region)
+            && focus.only.as_ref().is_none_or(|matches| matches.contains(&region))
     };
-    for (side, view) in views.iter().enumerate() {
+
+    for (panel, view) in views.iter().enumerate() {
         for row in view.matrix.rows.iter().filter(|row| is_shown(row.region)) {
-            let at = *places.entry(row.region).or_insert(regions.len());
-            if at == regions.len() {
+            let index = *indexes.entry(row.region).or_insert(regions.len());
+            if index == regions.len() {
                 regions.push(vec![None; views.len()]);
             }
-            regions[at][side] = Some(&**row);
+            regions[index][panel] = Some(&**row);
         }
     }
     regions
 }
 
+/// Groups the Regions of a table that look alike in every panel. `regions` has each Region's row in
+/// each panel. With `one_per_region`, every Region is a group of its own.
 fn groups<'a>(
     regions: &[Vec<Option<&'a RegionRow>>],
     views: &[&ClusterView],
     columns: &[Columns],
     scene: &Scene,
     focus: &Focus,
-    is_single: bool,
+    one_per_region: bool,
 ) -> Vec<Group<'a>> {
-    let (mut known_looks, mut places) = (BTreeMap::new(), BTreeMap::new());
+    let mut appearance_ids = BTreeMap::new();
+    let mut group_indexes = BTreeMap::new();
     let mut groups: Vec<Group> = Vec::new();
     let selected = focus.selected.and_then(EntityRef::region);
     for rows in regions {
         let Some(first) = rows.iter().flatten().next() else { continue };
-        let look_in = |at: usize| rows[at].map(|row| look(row, views[at], &columns[at]));
-        let looks: Vec<Look> = (0..views.len()).map(|at| look_in(at).unwrap_or_default()).collect();
-        let differs = looks.iter().any(|look| look.marks != looks[0].marks);
-        let condition = looks.iter().map(|look| look.condition).max().unwrap_or_default();
-        let (next, table) = (known_looks.len(), first.table_id);
-        let has_rows = table.is_some() && !first.is_index;
-        let look = *known_looks.entry((looks, is_single.then_some(first.region))).or_insert(next);
-        let at = *places.entry((table, has_rows, look)).or_insert(groups.len());
-        if at == groups.len() {
+        let appearance_in =
+            |panel: usize| rows[panel].map(|row| look(row, views[panel], &columns[panel]));
+        let appearances: Vec<Look> =
+            (0..views.len()).map(|panel| appearance_in(panel).unwrap_or_default()).collect();
+        let differs = appearances.iter().any(|other| other.marks != appearances[0].marks);
+        let health =
+            appearances.iter().map(|appearance| appearance.condition).max().unwrap_or_default();
+
+        // Number the distinct appearances, so that groups can be joined across tables later.
+        let next_id = appearance_ids.len();
+        let key = (appearances, one_per_region.then_some(first.region));
+        let appearance_id = *appearance_ids.entry(key).or_insert(next_id);
+
+        let table = first.table_id;
+        let has_table_data = table.is_some() && !first.is_index;
+        let index =
+            *group_indexes.entry((table, has_table_data, appearance_id)).or_insert(groups.len());
+        if index == groups.len() {
             groups.push(Group {
                 regions: vec![Vec::new(); views.len()],
-                condition,
+                condition: health,
                 differs,
-                look,
+                look: appearance_id,
                 table,
-                has_rows,
+                has_rows: has_table_data,
                 is_held: false,
                 is_named: scene.names_table(first.table.as_deref()),
             });
         }
-        let is_wanted = focus.wanted.iter().any(|(region, _)| *region == first.region);
-        groups[at].is_held |= is_wanted || selected == Some(first.region);
-        for (list, row) in groups[at].regions.iter_mut().zip(rows) {
-            list.extend(row);
+
+        let needs_fix = focus.wanted.iter().any(|(region, _)| *region == first.region);
+        groups[index].is_held |= needs_fix || selected == Some(first.region);
+        for (panel_regions, row) in groups[index].regions.iter_mut().zip(rows) {
+            panel_regions.extend(row);
         }
     }
     groups
 }
 
+/// A Region's replicas by column, and its health. Which voter leads is ignored.
 fn look(row: &RegionRow, view: &ClusterView, columns: &Columns) -> Look {
-    let marks = Mark::all(row, &view.matrix);
-    let mut marks: Vec<(usize, Mark)> =
-        marks.map(|(lane, mark)| (columns.of_lane[lane], mark.without_leader())).collect();
-    marks.order();
-    Look { marks, condition: condition(row, &view.matrix) }
+    let mut replicas: Vec<(usize, Mark)> = Mark::all(row, &view.matrix)
+        .map(|(store_index, state)| (columns.of_lane[store_index], state.without_leader()))
+        .collect();
+    replicas.order();
+    Look { marks: replicas, condition: condition(row, &view.matrix) }
 }
 
-/// A block for each table that has a group which keeps its name, and one for all other Regions.
-fn by_table<'a>(groups: &[Group<'a>], keeps_name: fn(&Group) -> bool) -> Vec<Vec<Group<'a>>> {
-    let named = groups.iter().filter(|group| keeps_name(group));
+/// A block for each table with a group that satisfies `keeps_block`, and one for all other Regions.
+fn by_table<'a>(groups: &[Group<'a>], keeps_block: fn(&Group) -> bool) -> Vec<Vec<Group<'a>>> {
+    let qualifying = groups.iter().filter(|group| keeps_block(group));
     let mut tables: BTreeMap<TableId, Vec<Group>> =
-        named.filter_map(|group| Some((group.table?, Vec::new()))).collect();
+        qualifying.filter_map(|group| Some((group.table?, Vec::new()))).collect();
     let mut others = Vec::new();
     for group in groups {
         match group.table.and_then(|table| tables.get_mut(&table)) {
@@ -212,6 +250,7 @@ fn by_table<'a>(groups: &[Group<'a>], keeps_name: fn(&Group) -> bool) -> Vec<Vec
             None => others.push(group),
         }
     }
+
     let mut blocks: Vec<Vec<Group>> = tables.into_values().collect();
     if !others.is_empty() {
         blocks.push(across_tables(others.into_iter()));
@@ -223,14 +262,15 @@ fn by_table<'a>(groups: &[Group<'a>], keeps_name: fn(&Group) -> bool) -> Vec<Vec
 fn across_tables<'a: 'b, 'b>(groups: impl Iterator<Item = &'b Group<'a>>) -> Vec<Group<'a>> {
     let mut joined: BTreeMap<usize, Group> = BTreeMap::new();
     for group in groups {
-        let join = |all: &mut Group<'a>| {
-            all.is_held |= group.is_held;
-            for (all, more) in all.regions.iter_mut().zip(&group.regions) {
-                all.extend(more);
+        let join = |target: &mut Group<'a>| {
+            target.is_held |= group.is_held;
+            for (regions, more_regions) in target.regions.iter_mut().zip(&group.regions) {
+                regions.extend(more_regions);
             }
         };
         joined.entry(group.look).and_modify(join).or_insert_with(|| group.clone());
     }
+
     let mut joined: Vec<Group> = joined.into_values().collect();
     joined.order_by_key(|group| Reverse((group.urgency(), group.regions[0].len())));
     joined

@@ -1,5 +1,5 @@
-//! Ten thousand regions at a glance: one cell stands for as many neighbours as needed, and shows
-//! the worst that is true of any of them.
+//! The heatmap, which shows ten thousand Regions at a glance. A cell stands for as many adjacent
+//! Regions as needed, and shows the worst flag of any of them. `rows` are the Regions in order.
 
 use sim::sorted::SortedSet;
 use std::rc::Rc;
@@ -13,32 +13,35 @@ use crate::words::marks as words;
 
 /// More cells than this are never drawn.
 pub const MOST_CELLS: usize = 1_200;
-/// The least and the most a cell may be wide and high, in pixels.
-const SIZE: (f64, f64) = (9.0, 92.0);
+/// The limits of a cell's width and height, in pixels.
+const MIN_SIDE: f64 = 9.0;
+const MAX_SIDE: f64 = 92.0;
+/// Zooming in stops at this many Regions.
+const MIN_ZOOMED_ROWS: f64 = 8.0;
 
 /// Neighbouring regions of one table.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HeatCell {
-    /// The place of the first among the rows.
+    /// The row index of its first Region.
     pub first: usize,
     pub count: usize,
     /// The table's position, for its colour.
     pub hue: usize,
-    /// The worst that is true of any of them.
+    /// The worst flag of any of its Regions.
     pub worst: Option<State>,
-    /// Of how many it is true.
+    /// How many of its Regions have that flag as their worst.
     pub affected: usize,
-    /// Whether the worlds differ in any of them.
+    /// Whether the compared clusters differ in any of its Regions.
     pub differs: bool,
 }
 
-/// The cells of the rows, of equal size but for the last of each table.
+/// Divides the Regions into cells of equal size. Only the last cell of a table may be smaller.
 pub fn cells(rows: &[Rc<RegionRow>], differing: &SortedSet<RegionId>) -> Vec<HeatCell> {
-    let size = rows.len().div_ceil(MOST_CELLS).max(1);
+    let regions_per_cell = rows.len().div_ceil(MOST_CELLS).max(1);
     let mut cells: Vec<HeatCell> = Vec::new();
     for (index, row) in rows.iter().enumerate() {
         match cells.last_mut() {
-            Some(cell) if cell.hue == row.hue && cell.count < size => {
+            Some(cell) if cell.hue == row.hue && cell.count < regions_per_cell => {
                 cell.count += 1;
                 cell.take_in(row, differing);
             }
@@ -60,28 +63,33 @@ pub fn cells(rows: &[Rc<RegionRow>], differing: &SortedSet<RegionId>) -> Vec<Hea
 }
 
 impl HeatCell {
+    /// Updates the worst flag and its count for one more Region.
     fn take_in(&mut self, row: &RegionRow, differing: &SortedSet<RegionId>) {
-        let state = row.states.worst();
-        match (state, self.worst) {
-            (Some(state), Some(worst)) if state == worst => self.affected += 1,
-            (Some(state), worst) if worst.is_none_or(|worst| state < worst) => {
-                (self.worst, self.affected) = (Some(state), 1);
+        if let Some(flag) = row.states.worst() {
+            if self.worst == Some(flag) {
+                self.affected += 1;
+            } else if self.worst.is_none_or(|worst| flag < worst) {
+                // Worse flags sort first.
+                self.worst = Some(flag);
+                self.affected = 1;
             }
-            (Some(_) | None, _) => {}
         }
         self.differs |= !differing.is_empty() && differing.contains(&row.region);
     }
 
-    /// What can be written into a cell that is large enough: the region's id, and its table without
-    /// the database. `None` for a cell of several regions.
+    /// The label for a cell that is large enough: the Region's ID, and its table without the
+    /// database. `None` for a cell of several Regions.
     pub fn name(&self, rows: &[Rc<RegionRow>]) -> Option<(RegionId, String)> {
-        let row = rows.get(self.first).filter(|_| self.count == 1)?;
+        if self.count != 1 {
+            return None;
+        }
+        let row = rows.get(self.first)?;
         let table = row.table.as_deref().unwrap_or_default();
         let table = table.rsplit('.').next().unwrap_or_default();
         Some((row.region, table.to_owned()))
     }
 
-    /// `region 1004 … 1044 (41) · shop.orders · dead peer ×2`.
+    /// The cell's description, such as `Region 1004 … 1044 (41) · shop.orders · dead peer ×2`.
     pub fn text(&self, rows: &[Rc<RegionRow>], lang: Lang) -> String {
         let (Some(first), Some(last)) =
             (rows.get(self.first), rows.get(self.first + self.count - 1))
@@ -90,22 +98,22 @@ impl HeatCell {
         };
         let mut text = match self.count {
             1 => format!("Region {}", first.region),
-            n => format!("Region {} … {} ({n})", first.region, last.region),
+            count => format!("Region {} … {} ({count})", first.region, last.region),
         };
-        text.extend(first.table.iter().map(|table| format!(" · {table}")));
-        text.extend(self.worst.map(|state| {
-            let state = words::state(state, lang);
-            if self.count == 1 {
-                format!(" · {state}")
-            } else {
-                format!(" · {state} ×{}", self.affected)
+        if let Some(table) = &first.table {
+            text += &format!(" · {table}");
+        }
+        if let Some(flag) = self.worst {
+            text += &format!(" · {}", words::state(flag, lang));
+            if self.count != 1 {
+                text += &format!(" ×{}", self.affected);
             }
-        }));
+        }
         text
     }
 }
 
-/// Where the cells stand: row by row from the top left.
+/// The positions of the cells: row by row from the top left.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct HeatLayout {
     /// The side of a cell, in pixels.
@@ -116,13 +124,13 @@ pub struct HeatLayout {
 }
 
 impl HeatLayout {
-    /// The layout for a box: as large as all of them can be.
+    /// The layout with the largest square cells that fit into a box.
     pub fn of(width: f64, height: f64, cells: usize) -> HeatLayout {
         let area = width * height / cells.max(1) as f64;
-        let mut side = area.sqrt().floor().clamp(SIZE.0, SIZE.1);
+        let mut side = area.sqrt().floor().clamp(MIN_SIDE, MAX_SIDE);
         let columns = |side: f64| ((width / side).floor() as usize).max(1);
-        // The last row may not be full: a little smaller until all fit, or the box scrolls.
-        while SIZE.0 < side && height < cells.div_ceil(columns(side)) as f64 * side {
+        // Partly filled rows waste area, so shrink until all fit. At the minimum, the box scrolls.
+        while side > MIN_SIDE && cells.div_ceil(columns(side)) as f64 * side > height {
             side -= 0.5;
         }
         HeatLayout { side, columns: columns(side), cells }
@@ -132,9 +140,11 @@ impl HeatLayout {
         ((cell % self.columns) as f64 * self.side, (cell / self.columns) as f64 * self.side)
     }
 
+    /// The index of the cell at a point, in pixels from the top left.
     pub fn cell_at(&self, x: f64, y: f64) -> Option<usize> {
-        let (column, row) = ((x / self.side).floor(), (y / self.side).floor());
-        if x < 0.0 || y < 0.0 || self.columns as f64 <= column {
+        let column = (x / self.side).floor();
+        let row = (y / self.side).floor();
+        if x < 0.0 || y < 0.0 || column >= self.columns as f64 {
             return None;
         }
         let cell = row as usize * self.columns + column as usize;
@@ -148,28 +158,29 @@ impl HeatLayout {
     }
 }
 
-/// A stretch of rows: the first, and the one behind the last.
+/// A range of rows: the index of the first, and the index after the last.
 pub type Range = (usize, usize);
 
-/// The stretch around the place `at` that is `factor` times as long, within `all` rows; `None`
-/// once it is all of them.
-pub fn zoomed(range: Option<Range>, all: usize, at: usize, factor: f64) -> Option<Range> {
-    let (first, last) = range.unwrap_or((0, all));
-    let length = ((last - first) as f64 * factor).round().max(8.0) as usize;
-    if all <= length {
+/// Scales the visible range by `factor` around the row `anchor`. `None` stands for all `total`
+/// rows, both as argument and as result.
+pub fn zoomed(range: Option<Range>, total: usize, anchor: usize, factor: f64) -> Option<Range> {
+    let (start, end) = range.unwrap_or((0, total));
+    let length = ((end - start) as f64 * factor).round().max(MIN_ZOOMED_ROWS) as usize;
+    if length >= total {
         return None;
     }
-    // What was under the pointer stays under it.
-    let share = at.saturating_sub(first) as f64 / (last - first).max(1) as f64;
-    let first = at.saturating_sub((length as f64 * share) as usize).min(all - length);
-    Some((first, first + length))
+
+    // The anchor keeps its relative position, so that it stays under the pointer.
+    let share = anchor.saturating_sub(start) as f64 / (end - start).max(1) as f64;
+    let start = anchor.saturating_sub((length as f64 * share) as usize).min(total - length);
+    Some((start, start + length))
 }
 
-/// The stretch moved by so many rows.
-pub fn panned((first, last): Range, all: usize, by: i64) -> Range {
-    let most = all.saturating_sub(last - first) as i64;
-    let moved = (first as i64 + by).clamp(0, most) as usize;
-    (moved, moved + (last - first))
+/// Moves the visible range by `offset` rows, within `total` rows.
+pub fn panned((start, end): Range, total: usize, offset: i64) -> Range {
+    let max_start = total.saturating_sub(end - start) as i64;
+    let new_start = (start as i64 + offset).clamp(0, max_start) as usize;
+    (new_start, new_start + (end - start))
 }
 
 #[cfg(test)]

@@ -1,5 +1,9 @@
-//! The places of a picture's parts, in pixels. Lengths are multiples of the font size, and a small
-//! picture drops detail instead of shrinking its text. So the same rules serve a phone and a stage.
+//! The positions of a picture's parts, in pixels. Lengths derive from *ems*, multiples of the font
+//! size, and a small picture drops detail instead of shrinking its text. So the same rules serve a
+//! phone and a projector.
+//!
+//! A picture has a *panel* for each cluster. A panel is a stack of horizontal *bands*. Its stores
+//! are drawn as *cards*, and the *gutter* to their left holds the tables' names or the application.
 
 use super::Column;
 use crate::scene::{Layer, Scene, Subject};
@@ -26,11 +30,14 @@ impl Size {
     }
 }
 
-/// A panel needs this many ems across and down. A smaller box shows it scaled down.
+/// The minimum width and height of a panel, in ems. A smaller box shows it scaled down.
 const SMALLEST_PANEL: (f64, f64) = (19.0, 16.0);
 
-/// The text grows with a panel until the panel measures this many ems across or down.
+/// The text grows with a panel, so that the panel keeps at least this width and height in ems.
 const ROOMY_PANEL: (f64, f64) = (22.0, 27.0);
+
+/// A panel below this height, in ems, gets thinner bands.
+const LOW_PANEL_HEIGHT: f64 = 21.0;
 
 /// The panels of a picture, and the size of its text.
 #[derive(Clone, Debug, PartialEq)]
@@ -49,51 +56,71 @@ impl Grid {
     /// The size of small text, in ems.
     pub const SMALL: f64 = 0.9;
 
-    /// Shares a box among panels. The text shrinks, down to the size's font, until a panel is
+    /// Divides a box among panels. The text shrinks, down to the size's font, until a panel is
     /// `wanted_ems` wide.
     pub fn new(size: Size, panels: usize, wanted_ems: f64) -> Grid {
-        let smallest_em = (f64::from(size.font) / Grid::SMALL * 10.0).ceil() / 10.0;
+        let (min_width, min_height) = SMALLEST_PANEL;
+        let (roomy_width, roomy_height) = ROOMY_PANEL;
         let (width, height) = (f64::from(size.width), f64::from(size.height));
-        let is_stacked = width < 2.0 * SMALLEST_PANEL.0 * smallest_em || width < height;
-        let across = if panels == 1 || is_stacked && panels == 2 { 1 } else { 2 };
-        let down = panels.div_ceil(across);
+        // Even small text must not fall below the size's font. Round up to a tenth of a pixel.
+        let min_em = (f64::from(size.font) / Grid::SMALL * 10.0).ceil() / 10.0;
+
+        // Panels stand in two columns, except that two panels are stacked in a narrow box.
+        let is_narrow = width < 2.0 * min_width * min_em || width < height;
+        let columns = if panels == 1 || is_narrow && panels == 2 { 1 } else { 2 };
+        let rows = panels.div_ceil(columns);
+
         let gap = (0.018 * width).max(8.0);
-        let share = |length: f64, count: usize, least: f64| {
-            ((length - gap * (count - 1) as f64) / count as f64).max(least * smallest_em)
+        let divide = |length: f64, count: usize, min_ems: f64| {
+            ((length - gap * (count - 1) as f64) / count as f64).max(min_ems * min_em)
         };
-        let panel = (share(width, across, SMALLEST_PANEL.0), share(height, down, SMALLEST_PANEL.1));
-        let em = (panel.0 / ROOMY_PANEL.0.max(wanted_ems)).min(panel.1 / ROOMY_PANEL.1);
-        let corner = |at: usize| {
-            ((at % across) as f64 * (panel.0 + gap), (at / across) as f64 * (panel.1 + gap))
+        let panel_width = divide(width, columns, min_width);
+        let panel_height = divide(height, rows, min_height);
+        let em = (panel_width / roomy_width.max(wanted_ems)).min(panel_height / roomy_height);
+
+        let corner = |index: usize| {
+            let (column, row) = (index % columns, index / columns);
+            (column as f64 * (panel_width + gap), row as f64 * (panel_height + gap))
         };
         Grid {
-            width: across as f64 * (panel.0 + gap) - gap,
-            height: down as f64 * (panel.1 + gap) - gap,
-            em: em.max(smallest_em),
-            panel,
+            width: columns as f64 * (panel_width + gap) - gap,
+            height: rows as f64 * (panel_height + gap) - gap,
+            em: em.max(min_em),
+            panel: (panel_width, panel_height),
             corners: (0..panels).map(corner).collect(),
         }
     }
 
-    /// Whether the panels are the sides of a contrast.
+    /// Whether there are several panels, which compare clusters.
     pub fn is_contrast(&self) -> bool {
         self.corners.len() > 1
     }
 
-    /// The space between a panel's edge and its content. Only a contrast has a border.
+    fn panel_width(&self) -> f64 {
+        let (width, _) = self.panel;
+        width
+    }
+
+    fn panel_height(&self) -> f64 {
+        let (_, height) = self.panel;
+        height
+    }
+
+    /// The space between a panel's edge and its content. Only panels side by side have a border.
     fn padding(&self) -> f64 {
-        match self.panel.0 / self.em {
+        match self.panel_width() / self.em {
             _ if !self.is_contrast() => 1.0,
             ..26.0 => 0.55 * self.em,
             _ => 0.95 * self.em,
         }
     }
 
-    /// The width left of the stores, for the application or the names of the tables.
+    /// The width left of the stores, for the application or the names of the tables. A narrow panel
+    /// has a narrower gutter, or none if it has no rows to label.
     fn gutter(&self, scene: &Scene) -> f64 {
-        let width = self.panel.0 / self.em;
+        let panel_ems = self.panel_width() / self.em;
         let has_rows = scene.region().is_none() && scene.subject != Subject::Lookups;
-        let ems = match width {
+        let ems = match panel_ems {
             40.0.. if has_rows || scene.region().is_none() && !self.is_contrast() => 9.4,
             40.0.. if !self.is_contrast() => 8.2,
             24.0.. if has_rows => 6.6,
@@ -106,7 +133,7 @@ impl Grid {
 
     /// The width that the stores share, in ems.
     pub(super) fn room_for_cards(&self, scene: &Scene) -> f64 {
-        (self.panel.0 - 2.0 * self.padding() - self.gutter(scene)) / self.em
+        (self.panel_width() - 2.0 * self.padding() - self.gutter(scene)) / self.em
     }
 }
 
@@ -171,7 +198,7 @@ pub enum NameLayout {
     Stacked,
 }
 
-/// The stripes of a panel from top to bottom, and its cards.
+/// The bands of a panel from top to bottom, and its cards.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Layout {
     /// The panel without its padding.
@@ -184,8 +211,8 @@ pub struct Layout {
     pub zone_padding: f64,
     /// The arrangement of the stores' names.
     pub name_layout: NameLayout,
-    /// The release and the large value of a contrast. A single panel without a gutter says here
-    /// what PD is.
+    /// The release and the compared value, if panels stand side by side. A single panel without a
+    /// gutter explains PD here.
     pub head: Band,
     /// TiDB and PD's members.
     pub components: Band,
@@ -209,7 +236,7 @@ pub struct Layout {
     pub zones: Band,
     /// The line that failed lookups leave in a store's log.
     pub log: Band,
-    /// The verdict and the folded Regions, where the gutter has no room for them.
+    /// The verdict and the count of hidden Regions, if the gutter has no room for them.
     pub footer: Band,
 }
 
@@ -217,46 +244,46 @@ impl Layout {
     /// The height of a line of text, in ems.
     pub const LINE: f64 = 1.22;
 
-    /// The layout of each panel. All have the same stripes, so that they compare line by line.
+    /// The layout of each panel, given its columns. All panels have the same bands, so that they
+    /// line up. `has_lookup` reserves room for an address lookup below PD's bar.
     pub fn all(grid: &Grid, scene: &Scene, panels: &[&[Column]], has_lookup: bool) -> Vec<Layout> {
-        let (em, padding) = (grid.em, grid.padding());
-        let height = (grid.panel.1 - 2.0 * padding) / em;
-        let is_low = height < 21.0;
+        let em = grid.em;
+        let padding = grid.padding();
+        let height = (grid.panel_height() - 2.0 * padding) / em;
+        let is_low = height < LOW_PANEL_HEIGHT;
         let by_height = |low: f64, roomy: f64| if is_low { low } else { roomy };
         let if_needed = |is_needed: bool, ems: f64| if is_needed { ems } else { 0.0 };
-        let content = Span { left: padding, width: grid.panel.0 - 2.0 * padding };
-        let gutter = Span { left: padding, width: grid.gutter(scene) };
-        let stores = Span { left: gutter.right(), width: content.width - gutter.width };
 
-        // A low scene about lookups needs the room of zones and footer for its lists.
+        // A low scene about lookups needs the room of zones and footer for its address caches.
         let is_about_lookups = scene.subject == Subject::Lookups;
         let is_tight = is_about_lookups && is_low;
-        // A contrast draws zones only if more than one is left to tell apart.
-        let has_zones = !is_tight
-            && panels.iter().any(|columns| {
-                let named = columns.iter().filter(|it| !it.zone.is_empty() && !it.is_lost_zone);
-                let mut zones = named.map(|column| &column.zone);
-                let first = zones.next();
-                first.is_some() && (!grid.is_contrast() || zones.any(|zone| Some(zone) != first))
-            });
-        let most_cards = panels.iter().map(|columns| columns.len()).max().unwrap_or(1) as f64;
-        let spacing = (0.07 * stores.width / most_cards).clamp(0.14 * em, 0.7 * em);
+        let has_zones = !is_tight && panels.iter().any(|columns| shows_zones(columns, grid));
+
+        // From left to right: the gutter and the cards, in pixels.
+        let content = Span { left: padding, width: grid.panel_width() - 2.0 * padding };
+        let gutter = Span { left: padding, width: grid.gutter(scene) };
+        let stores = Span { left: gutter.right(), width: content.width - gutter.width };
+        let max_cards = panels.iter().map(|columns| columns.len()).max().unwrap_or(1) as f64;
+        let spacing = (0.07 * stores.width / max_cards).clamp(0.14 * em, 0.7 * em);
         let zone_padding = if_needed(has_zones, spacing);
-        let cards: Vec<Vec<Span>> =
-            panels.iter().map(|it| cards(it, scene, stores, spacing, zone_padding, em)).collect();
+        let cards: Vec<Vec<Span>> = panels
+            .iter()
+            .map(|columns| cards(columns, scene, stores, spacing, zone_padding, em))
+            .collect();
         let name_layout = name_layout(panels, &cards, em, is_low);
 
-        // Every stripe but the body has a fixed height.
+        // The heights of the bands above the replicas, in ems.
         let has_components = scene.layers.has(Layer::Components);
-        let is_one_list = is_about_lookups || scene.region().is_some() && !scene.has_two_lists();
+        let has_one_pd_list =
+            is_about_lookups || scene.region().is_some() && !scene.has_two_lists();
         let head = if grid.is_contrast() {
             by_height(3.4, 4.9)
         } else {
-            if_needed(is_one_list && gutter.width == 0.0 && !is_low && !has_components, 1.35)
+            if_needed(has_one_pd_list && gutter.width == 0.0 && !is_low && !has_components, 1.35)
         };
         let components = if_needed(has_components, by_height(2.1, 3.1));
         let pd = if scene.has_two_lists() { by_height(3.5, 6.0) } else { by_height(1.9, 2.5) };
-        let lane = if is_about_lookups && !is_low {
+        let pd_gap = if is_about_lookups && !is_low {
             if grid.is_contrast() { 4.2 } else { 5.0 }
         } else if scene.has_two_lists() {
             by_height(1.5, if grid.is_contrast() { 2.4 } else { 3.1 })
@@ -267,13 +294,15 @@ impl Layout {
         } else {
             by_height(1.5, 2.1)
         };
+
+        // The heights of the bands below the replicas.
         let names = match name_layout {
             NameLayout::Beside => by_height(1.9, 2.4),
             NameLayout::Above => by_height(2.7, 3.1),
             NameLayout::Stacked => 4.1,
         };
         let mut columns = panels.iter().flat_map(|columns| columns.iter());
-        let signs = if_needed(columns.any(|column| !column.signs.is_empty()), 1.45);
+        let badges = if_needed(columns.any(|column| !column.signs.is_empty()), 1.45);
         let disks = if_needed(scene.layers.has(Layer::Disks), by_height(1.5, 2.0));
         let counts = if_needed(scene.layers.has(Layer::Counts), 2.0 * Layout::LINE + 0.3);
         let zones = if_needed(has_zones, by_height(1.3, 1.65));
@@ -281,8 +310,11 @@ impl Layout {
         let has_footer =
             if grid.is_contrast() { !is_about_lookups } else { gutter.width < 8.0 * em };
         let footer = if_needed(has_footer && !is_tight, 1.35);
-        let above = head + components + pd + lane;
-        let free = height - above - (disks + counts + signs + names + zones + log + footer);
+
+        // The replicas and the address caches share the remaining height.
+        let above = head + components + pd + pd_gap;
+        let below = disks + counts + badges + names + zones + log + footer;
+        let free = height - above - below;
         let caches = if is_about_lookups {
             free
         } else {
@@ -290,16 +322,17 @@ impl Layout {
             if_needed(scene.layers.has(Layer::Caches), lines * Layout::LINE + 0.3)
         };
 
+        // Stack the bands from the top, in pixels.
         let head = Band { top: padding, height: head * em };
         let components = head.then(components * em);
         let pd = components.then(pd * em);
-        let lane = pd.then(lane * em);
-        let body = lane.then((free - caches).max(0.0) * em);
+        let pd_gap = pd.then(pd_gap * em);
+        let body = pd_gap.then((free - caches).max(0.0) * em);
         let caches = body.then(caches * em);
         let disks = caches.then(disks * em);
         let counts = disks.then(counts * em);
-        let signs = counts.then(signs * em);
-        let names = signs.then(names * em);
+        let badges = counts.then(badges * em);
+        let names = badges.then(names * em);
         let zones = names.then(zones * em);
         let log = zones.then(log * em);
         let footer = log.then(footer * em);
@@ -312,12 +345,12 @@ impl Layout {
             head,
             components,
             pd,
-            lane,
+            lane: pd_gap,
             body,
             caches,
             disks,
             counts,
-            signs,
+            signs: badges,
             names,
             zones,
             log,
@@ -332,7 +365,17 @@ impl Layout {
     }
 }
 
-/// Shares the width among the cards by their weights. Zones and partitions add gaps.
+/// Whether a panel draws zones around its cards. Panels side by side do so only if more than one
+/// zone is left to tell apart.
+fn shows_zones(columns: &[Column], grid: &Grid) -> bool {
+    let in_zones = columns.iter().filter(|column| !column.zone.is_empty() && !column.is_lost_zone);
+    let mut zones = in_zones.map(|column| &column.zone);
+    let Some(first) = zones.next() else { return false };
+    !grid.is_contrast() || zones.any(|zone| zone != first)
+}
+
+/// Divides `room` among the cards. Each gets its minimum width, and a share of the spare width by
+/// its weight. The gap between two cards is wider at the border of a zone or a network partition.
 fn cards(
     columns: &[Column],
     scene: &Scene,
@@ -353,16 +396,18 @@ fn cards(
     };
     let gaps: Vec<f64> = columns.windows(2).map(gap_between).chain([0.0]).collect();
     let free = room.width - 2.0 * zone_padding - gaps.iter().sum::<f64>();
-    let least: f64 = columns.iter().map(|column| column.least_width(scene) * em).sum();
-    let weights: f64 = columns.iter().map(|column| column.weight(scene)).sum();
+    let total_min_width: f64 = columns.iter().map(|column| column.least_width(scene) * em).sum();
+    let total_weight: f64 = columns.iter().map(|column| column.weight(scene)).sum();
+
     let mut left = room.left + zone_padding;
     let mut cards = Vec::new();
     for (column, gap) in columns.iter().zip(gaps) {
-        let own = column.least_width(scene) * em;
-        let width = if free < least {
-            own * free / least
+        let min_width = column.least_width(scene) * em;
+        let width = if free < total_min_width {
+            // Not even the minimum widths fit, so shrink all cards alike.
+            min_width * free / total_min_width
         } else {
-            own + (free - least) * column.weight(scene) / weights
+            min_width + (free - total_min_width) * column.weight(scene) / total_weight
         };
         cards.push(Span { left, width });
         left += width + gap;
@@ -370,8 +415,9 @@ fn cards(
     cards
 }
 
+/// Chooses how the stores' names and switches are arranged, by the tightest card of all panels.
 fn name_layout(panels: &[&[Column]], cards: &[Vec<Span>], em: f64, is_low: bool) -> NameLayout {
-    // The room that is left beside the longest name, in ems.
+    // The width that is left beside a name, in ems. A character is about half an em wide.
     let mut spare = f64::MAX;
     for (columns, cards) in panels.iter().zip(cards) {
         for (column, card) in columns.iter().zip(cards) {
@@ -380,9 +426,10 @@ fn name_layout(panels: &[&[Column]], cards: &[Vec<Span>], em: f64, is_low: bool)
             }
         }
     }
+
     match spare {
         2.9.. => NameLayout::Beside,
-        // The name may be small text.
+        // A name that is slightly too wide still fits as small text.
         -0.3.. => NameLayout::Above,
         _ if is_low => NameLayout::Above,
         _ => NameLayout::Stacked,

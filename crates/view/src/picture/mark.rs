@@ -5,14 +5,14 @@ use sim::store::Engine;
 
 use crate::state::cluster_view::{self, Cell, Disk, Matrix, RegionRow, Shape};
 
-/// The role and state of a peer. Marks differ in shape, not only in colour.
+/// The role and state of a peer. Each is drawn with its own shape, not only its own colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Mark {
     /// A leader that reaches a majority.
     Leader,
-    /// A peer that still takes itself for the leader, but cannot commit.
+    /// A peer that still considers itself the leader, but cannot commit.
     StrandedLeader,
-    /// A leader without a majority, by order of unsafe recovery.
+    /// A leader without a majority, forced by unsafe recovery.
     ForceLeader,
     /// A voter that does not lead.
     Follower,
@@ -34,7 +34,8 @@ pub enum Mark {
 }
 
 impl Mark {
-    /// The mark of one cell of a row; `None` where there is no peer.
+    /// The state of the Region's peer on one store; `None` if there is no peer. The first arm that
+    /// applies wins.
     fn of(row: &RegionRow, cell: &Cell, matrix: &Matrix) -> Option<Mark> {
         use cluster_view::Condition::{Down, OnStoppedStore, Pending};
         let is_stranded =
@@ -56,12 +57,14 @@ impl Mark {
         })
     }
 
-    /// The marks of a row, each with the place of its store among the lanes.
+    /// The states of a Region's peers, each with the index of its store in the matrix.
     pub(super) fn all(row: &RegionRow, matrix: &Matrix) -> impl Iterator<Item = (usize, Mark)> {
-        row.occupied.iter().filter_map(|at| Some((*at, Mark::of(row, &row.cells[*at], matrix)?)))
+        row.occupied
+            .iter()
+            .filter_map(|index| Some((*index, Mark::of(row, &row.cells[*index], matrix)?)))
     }
 
-    /// The mark in a group, whose Regions may have different leaders.
+    /// Turns a leader into a follower, to compare Regions regardless of which voter leads.
     #[must_use]
     pub fn without_leader(self) -> Mark {
         if self == Mark::Leader { Mark::Follower } else { self }
@@ -108,25 +111,31 @@ pub enum Condition {
     Broken,
 }
 
+/// Classifies a Region as healthy, at risk or broken.
 pub fn condition(row: &RegionRow, matrix: &Matrix) -> Condition {
     if !matrix.accepts_writes(row) {
         return Condition::Broken;
     }
-    let (mut is_at_risk, mut voters) = (row.short, 0);
-    for (lane, mark) in Mark::all(row, matrix) {
-        if mark == Mark::Dead && !matrix.lanes[lane].is_stopped() {
+
+    let mut is_at_risk = row.short;
+    let mut voters = 0;
+    for (index, state) in Mark::all(row, matrix) {
+        let store = &matrix.lanes[index];
+        // PD does not replace a dead member on a running store.
+        if state == Mark::Dead && !store.is_stopped() {
             return Condition::Broken;
         }
-        is_at_risk |= mark.is_silent();
-        voters += u64::from(mark != Mark::Stray && matrix.lanes[lane].engine == Engine::TiKv);
+        is_at_risk |= state.is_silent();
+        voters += u64::from(state != Mark::Stray && store.engine == Engine::TiKv);
     }
     if is_at_risk || voters < matrix.max_replicas { Condition::AtRisk } else { Condition::Healthy }
 }
 
 /// Whether a Region has members on TiFlash, and none of them answers.
 pub(super) fn is_tiflash_silent(row: &RegionRow, matrix: &Matrix) -> bool {
-    let on_tiflash = |(at, _): &(usize, Mark)| matrix.lanes[*at].engine == Engine::TiFlash;
-    let members = Mark::all(row, matrix).filter(on_tiflash).filter(|(_, it)| *it != Mark::Stray);
-    let mut members = members.peekable();
-    members.peek().is_some() && members.all(|(_, mark)| mark.is_silent())
+    let is_tiflash_member = |&(index, state): &(usize, Mark)| {
+        matrix.lanes[index].engine == Engine::TiFlash && state != Mark::Stray
+    };
+    let mut members = Mark::all(row, matrix).filter(is_tiflash_member).peekable();
+    members.peek().is_some() && members.all(|(_, state)| state.is_silent())
 }

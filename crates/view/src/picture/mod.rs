@@ -1,8 +1,10 @@
-//! A scene of one or more clusters as plain data, with room shared out among its parts.
+//! Lays out a scene of one or more clusters as plain data, which the crate `figure` draws.
 //!
-//! [`compose`] decides what fits into a [`Size`]. Stores are cards that keep their order and zones
-//! at every distance. Whatever does not fit is folded, and a fold counts the faults that it hides.
-//! The crate `figure` draws the result.
+//! Start with [`compose`], which decides what fits into a [`Size`] and returns a [`Picture`]. It
+//! has a [`Panel`] for each cluster; several panels stand *side by side*. In a panel, stores are
+//! columns, drawn as *cards*, and Regions are rows. A *close-up* shows a single Region. If space is
+//! short, several stores share a card and Regions are hidden, but their faults are still counted.
+//! Lengths in *ems* are multiples of the font size.
 
 mod caches;
 mod columns;
@@ -43,13 +45,13 @@ pub use signs::Sign;
 pub use target::Target;
 pub use traffic::{Dot, Leg, Route, Traffic};
 
-/// A cluster with more Regions has Raft logs only in a close view.
+/// A cluster with more Regions shows Raft logs only in a close-up.
 const MOST_REGIONS_WITH_LOGS: usize = 64;
 
-/// The least height of the replicas, in ems.
+/// The minimum height of the band with the replicas, in ems.
 const LOWEST_BODY: f64 = 2.4;
 
-/// The layers that a low panel leaves out, in this order.
+/// The layers that are dropped, in this order, if a panel is too low.
 const SPARE_LAYERS: [Layer; 4] = [Layer::Counts, Layer::Caches, Layer::Disks, Layer::Components];
 
 /// A scene at one moment, laid out.
@@ -58,46 +60,47 @@ pub struct Picture {
     pub scene: Scene,
     /// The size of the text, and the place of each panel.
     pub grid: Grid,
-    /// One cluster, or the sides of a contrast.
+    /// One panel for each cluster that is shown.
     pub panels: Vec<Panel>,
     pub selected: Option<EntityRef>,
-    /// Whether it shows the files of a real cluster, which tell neither leaders nor single Regions.
+    /// Whether it shows the files of a real cluster. It then has no leaders or single Regions.
     pub is_of_files: bool,
 }
 
+/// The part of a picture that shows one cluster.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Panel {
-    /// The cluster's place among those of the run.
+    /// The cluster's index in the run.
     pub cluster: usize,
     /// Its release, unless the panel stands for all clusters.
     pub heading: Option<Heading>,
-    /// Its large value, in a contrast.
+    /// The value by which it is compared, if panels stand side by side.
     pub value: Option<Value>,
     /// The verdict on the whole cluster, where the scene has one.
     pub verdict: Option<Verdict>,
-    /// The places of its parts, relative to the panel's corner.
+    /// The positions of its parts, relative to the panel's corner.
     pub layout: Layout,
     /// TiDB and PD's members, if the scene has them.
     pub components: Option<Components>,
     /// Whether clients get timestamps. Without them, they cannot write to a healthy Region either.
     pub has_timestamps: bool,
-    /// PD's work, if that is worth a remark.
+    /// PD's current work, if that is worth showing.
     pub pd: Option<PdActivity>,
     /// The stores, from left to right.
     pub columns: Vec<Column>,
-    /// The address lookup that is spelled out.
+    /// The address lookup that is drawn with its request and answer.
     pub lookup: Option<Lookup>,
-    /// The Region that is seen from close by.
+    /// The Region of a close-up.
     pub opened: Option<Opened>,
     /// The rows of the whole cluster, by table.
     pub blocks: Vec<Block>,
-    /// The Regions that are folded away.
+    /// The count of the Regions that have no row.
     pub rest: Option<Rest>,
     /// The last messages, for a picture that does not move.
     pub messages: Vec<Dot>,
 }
 
-/// The words above a side of a contrast.
+/// The heading above one of several panels.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Heading {
     /// The release, such as `TiKV 8.5.2`.
@@ -106,9 +109,10 @@ pub struct Heading {
     pub role: String,
 }
 
+/// The data from which one panel is laid out.
 #[derive(Clone, Debug)]
 pub struct Side<'a> {
-    /// Its place among the clusters of the run.
+    /// The cluster's index in the run.
     pub cluster: usize,
     pub view: &'a ClusterView,
     /// Its Raft logs and messages.
@@ -117,10 +121,10 @@ pub struct Side<'a> {
     pub heading: Option<Heading>,
 }
 
-/// The visitor's marks on a scene. The default has none.
+/// The user's selection, filter and other highlights in a scene. The default has none.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Focus {
-    /// The part that is outlined, and never folded away.
+    /// The part that is outlined, and never hidden.
     pub selected: Option<EntityRef>,
     /// The Regions that a filter has found.
     pub only: Option<Rc<SortedSet<RegionId>>>,
@@ -139,12 +143,12 @@ pub struct Detail {
     /// The acknowledged writes that the Region of a close view has lost.
     lost_writes: u64,
     messages: Vec<Message>,
-    /// The moment of the messages. A live cluster is a little ahead of its last view.
+    /// The time at which the messages were read. A live cluster is a little ahead of its last view.
     at: Millis,
 }
 
 impl Detail {
-    /// Reads what a scene needs of a cluster in the state of `view`.
+    /// Reads the Raft logs and messages that `scene` shows. `view` must be the cluster's view.
     pub fn of(cluster: &Cluster, view: &ClusterView, scene: &Scene) -> Detail {
         let rows = &view.matrix.rows;
         let regions = match scene.region() {
@@ -153,15 +157,18 @@ impl Detail {
             None => rows.iter().map(|row| row.region).collect(),
         };
         Detail {
-            logs: regions.into_iter().map(|it| (it, ReplicaLog::all(cluster, it))).collect(),
-            lost_writes: scene.region().map_or(0, |it| cluster.client_stats().lost_of(it)),
+            logs: regions
+                .into_iter()
+                .map(|region| (region, ReplicaLog::all(cluster, region)))
+                .collect(),
+            lost_writes: scene.region().map_or(0, |region| cluster.client_stats().lost_of(region)),
             messages: traffic::latest(cluster),
             at: cluster.now(),
         }
     }
 
-    /// Keeps entries off a Region's logs while their blocks are still drawn in flight. Each pair is
-    /// a store, and the index that is on its way there.
+    /// Hides log entries whose messages are still drawn in flight, so that an entry does not appear
+    /// before its dot arrives. `in_flight` has the receiving store and the index of each entry.
     pub fn hold_back(&mut self, region: RegionId, in_flight: &[(StoreId, u64)]) {
         for log in self.logs.get_mut(&region).into_iter().flatten() {
             for (_, index) in in_flight.iter().filter(|(store, _)| *store == log.store) {
@@ -172,72 +179,72 @@ impl Detail {
 }
 
 impl Panel {
-    /// All rows from top to bottom; in a close view, that of its Region.
+    /// All rows from top to bottom. A close-up has only the row of its Region.
     pub fn rows(&self) -> impl Iterator<Item = &Row> {
-        let opened = self.opened.iter().map(|opened| &opened.row);
-        opened.chain(self.blocks.iter().flat_map(|block| &block.rows))
+        let close_up = self.opened.iter().map(|detail| &detail.row);
+        close_up.chain(self.blocks.iter().flat_map(|block| &block.rows))
     }
 }
 
-/// Lays out a scene. With several sides it is a contrast, in which a Region has the same row on
-/// each side.
-pub fn compose(sides: &[Side<'_>], scene: &Scene, focus: &Focus, size: Size) -> Picture {
-    let views: Vec<&ClusterView> = sides.iter().map(|side| side.view).collect();
-    compose_fitting(sides, possible(scene, &views), focus, size)
+/// Lays out a scene with one panel for each input. A Region has the same row in every panel.
+pub fn compose(inputs: &[Side<'_>], scene: &Scene, focus: &Focus, size: Size) -> Picture {
+    let views: Vec<&ClusterView> = inputs.iter().map(|input| input.view).collect();
+    compose_fitting(inputs, possible(scene, &views), focus, size)
 }
 
-/// Lays out a scene that the clusters allow, without the layers for which there is no room.
-fn compose_fitting(sides: &[Side<'_>], scene: Scene, focus: &Focus, size: Size) -> Picture {
-    let views: Vec<&ClusterView> = sides.iter().map(|side| side.view).collect();
+/// Lays out a scene that fits the clusters' state. Layers for which there is no room are dropped.
+fn compose_fitting(inputs: &[Side<'_>], scene: Scene, focus: &Focus, size: Size) -> Picture {
+    let views: Vec<&ClusterView> = inputs.iter().map(|input| input.view).collect();
 
     // The stores decide the size of the text, and that decides how many Regions get a row.
-    let (grid, folded) = columns::fit(&views, &scene, focus, size);
-    let mut lookups: Vec<Option<Lookup>> =
-        views.iter().zip(&folded).map(|(view, it)| Lookup::of(view, &it.list, &scene)).collect();
-    let lists: Vec<&[Column]> = folded.iter().map(|columns| &columns.list[..]).collect();
-    let mut layouts = Layout::all(&grid, &scene, &lists, lookups.iter().any(Option::is_some));
+    let (grid, columns) = columns::fit(&views, &scene, focus, size);
+    let column_lists: Vec<&[Column]> = columns.iter().map(|columns| &columns.list[..]).collect();
+    let mut lookups: Vec<Option<Lookup>> = views
+        .iter()
+        .zip(&column_lists)
+        .map(|(view, columns)| Lookup::of(view, columns, &scene))
+        .collect();
+    let mut layouts =
+        Layout::all(&grid, &scene, &column_lists, lookups.iter().any(Option::is_some));
 
-    // In a low panel the replicas come first. A layer that is left out leaves its signs behind.
+    // If the replicas have too little height, drop the lookup, and then one layer at a time. The
+    // faults of a dropped layer are shown as badges instead.
     let is_too_low = |layouts: &[Layout]| {
         scene.subject != Subject::Lookups && layouts[0].body.height < LOWEST_BODY * grid.em
     };
     if is_too_low(&layouts) {
         lookups.fill(None);
-        layouts = Layout::all(&grid, &scene, &lists, false);
+        layouts = Layout::all(&grid, &scene, &column_lists, false);
     }
-    let spare = SPARE_LAYERS.into_iter().find(|layer| scene.layers.has(*layer));
-    if let Some(layer) = spare
+    let optional_layer = SPARE_LAYERS.into_iter().find(|layer| scene.layers.has(*layer));
+    if let Some(layer) = optional_layer
         && is_too_low(&layouts)
     {
         let layers = scene.layers.with(layer, false);
-        return compose_fitting(sides, Scene { layers, ..scene }, focus, size);
+        return compose_fitting(inputs, Scene { layers, ..scene }, focus, size);
     }
-    let plan = groups::plan(&views, &folded, &scene, focus, layouts[0].body.height / grid.em);
 
-    let mut values = Vec::new();
-    if sides.len() > 1 {
-        let measure = scene.measure.or_else(|| differing_measure(&views, &scene));
-        values = Value::of_all(measure.unwrap_or(Measure::Verdict), &views, &scene);
-    }
+    let plan = groups::plan(&views, &columns, &scene, focus, layouts[0].body.height / grid.em);
+    let measurements = measurements(&views, &scene);
     let mut panels = Vec::new();
-    for (at, ((side, layout), lookup)) in sides.iter().zip(layouts).zip(lookups).enumerate() {
-        let Side { cluster, view, detail, .. } = *side;
-        let source = rows::Source { view, detail, side: at, columns: &folded[at], focus };
-        let opened = scene.region().and_then(|region| Opened::of(&source, region, &views));
+    for (index, ((input, layout), lookup)) in inputs.iter().zip(layouts).zip(lookups).enumerate() {
+        let Side { cluster, view, detail, .. } = *input;
+        let source = rows::Source { view, detail, side: index, columns: &columns[index], focus };
+        let region_detail = scene.region().and_then(|region| Opened::of(&source, region, &views));
         let mut panel = Panel {
             cluster,
-            heading: side.heading.clone(),
-            value: values.get(at).copied(),
+            heading: input.heading.clone(),
+            value: measurements.get(index).copied(),
             verdict: verdict(view, &scene, grid.is_contrast()),
             layout,
             components: scene.layers.has(Layer::Components).then(|| Components::of(view)),
             has_timestamps: view.pd.gives_timestamps,
-            pd: PdActivity::of(view, &scene, opened.as_ref(), grid.is_contrast()),
-            columns: folded[at].list.clone(),
+            pd: PdActivity::of(view, &scene, region_detail.as_ref(), grid.is_contrast()),
+            columns: columns[index].list.clone(),
             lookup,
             blocks: plan.blocks.iter().map(|groups| source.block(groups)).collect(),
             rest: if scene.counts_rest { source.rest(&plan.rest) } else { None },
-            opened,
+            opened: region_detail,
             messages: Vec::new(),
         };
         panel.messages = traffic::still(&detail.messages, detail.at, &panel, scene.layers);
@@ -246,28 +253,40 @@ fn compose_fitting(sides: &[Side<'_>], scene: Scene, focus: &Focus, size: Size) 
     Picture { scene, grid, panels, selected: focus.selected, is_of_files: false }
 }
 
-/// The verdict belongs to the rows of the whole cluster. An author's contrast is about one fault,
-/// so it does not call a side degraded for another, such as a zone that both sides have lost.
-fn verdict(view: &ClusterView, scene: &Scene, is_contrast: bool) -> Option<Verdict> {
-    let has_rows = scene.region().is_none() && scene.subject != Subject::Lookups;
-    let is_aside = is_contrast && scene.is_staged && view.findings.health == Health::Degraded;
-    (has_rows && !is_aside).then(|| Verdict::of(view))
+/// The value by which each cluster is compared with the others; empty for a single cluster.
+fn measurements(views: &[&ClusterView], scene: &Scene) -> Vec<Value> {
+    if views.len() <= 1 {
+        return Vec::new();
+    }
+    let measure = scene.measure.or_else(|| differing_measure(views, scene));
+    Value::of_all(measure.unwrap_or(Measure::Verdict), views, scene)
 }
 
-/// The scene as far as the clusters allow it. A Region may have been merged away, and a scene about
-/// PD's Region cache needs a Region that the cache has wrong. An author's scene also shows trouble
-/// with PD's members, which it may not have foreseen.
+/// The verdict, which is shown only with the rows of the whole cluster. An authored comparison is
+/// about one fault, so it omits "degraded", which may have another cause such as a lost zone.
+fn verdict(view: &ClusterView, scene: &Scene, is_side_by_side: bool) -> Option<Verdict> {
+    let has_rows = scene.region().is_none() && scene.subject != Subject::Lookups;
+    let is_off_topic =
+        is_side_by_side && scene.is_staged && view.findings.health == Health::Degraded;
+    (has_rows && !is_off_topic).then(|| Verdict::of(view))
+}
+
+/// Adapts a scene to the clusters' state, which its author may not have foreseen.
 fn possible(scene: &Scene, views: &[&ClusterView]) -> Scene {
     let mut scene = scene.clone();
     let rows = || views.iter().flat_map(|view| view.matrix.rows.iter());
+
+    // The Region of a close-up may have been merged away.
     if scene.region().is_some_and(|region| rows().all(|row| row.region != region)) {
         scene.distance = Distance::Cluster;
         scene.layers = scene.layers.with(Layer::Logs, false);
     }
+    // A scene about PD's Region cache zooms in on a Region that is stale there.
     if scene.subject == Subject::Routes && scene.region().is_none() {
-        let wrong = rows().find(|row| row.cells.iter().any(|cell| cell.is_misbelieved()));
-        scene.distance = wrong.map_or(Distance::Cluster, |row| Distance::Region(row.region));
+        let stale = rows().find(|row| row.cells.iter().any(|cell| cell.is_misbelieved()));
+        scene.distance = stale.map_or(Distance::Cluster, |row| Distance::Region(row.region));
     }
+    // Trouble with PD's members is always shown.
     if scene.is_staged && views.iter().any(|view| view.pd.is_troubled()) {
         scene.layers = scene.layers.with(Layer::Components, true);
     }
@@ -278,7 +297,7 @@ fn possible(scene: &Scene, views: &[&ClusterView]) -> Scene {
     scene
 }
 
-/// Whether one panel will do for two clusters: they have the same stores, members, tables and
+/// Whether one panel can stand for two clusters: they have the same stores, members, tables and
 /// failing lookups. Which voter leads is chance, and does not count.
 pub fn look_alike(a: &ClusterView, b: &ClusterView) -> bool {
     let tables = |view: &ClusterView| -> Vec<_> {
@@ -287,6 +306,7 @@ pub fn look_alike(a: &ClusterView, b: &ClusterView) -> bool {
     let lookups = |view: &ClusterView| -> Vec<_> {
         view.matrix.arcs.iter().map(|arc| (arc.from, arc.to, arc.state)).collect()
     };
+
     let (left, right) = (&*a.matrix, &*b.matrix);
     left.lanes == right.lanes
         && a.findings.health == b.findings.health
@@ -296,7 +316,7 @@ pub fn look_alike(a: &ClusterView, b: &ClusterView) -> bool {
         && lookups(a) == lookups(b)
         && left.rows.len() == right.rows.len()
         && left.rows.iter().zip(right.rows.iter()).all(|(a, b)| {
-            let plain = |(lane, mark): (usize, Mark)| (lane, mark.without_leader());
-            Mark::all(a, left).map(plain).eq(Mark::all(b, right).map(plain))
+            let ignore_leader = |(index, state): (usize, Mark)| (index, state.without_leader());
+            Mark::all(a, left).map(ignore_leader).eq(Mark::all(b, right).map(ignore_leader))
         })
 }

@@ -1,4 +1,4 @@
-//! The one remark that a picture makes on PD's work.
+//! Chooses the one remark that a picture shows about PD's current work.
 
 use sim::StoreId;
 use sim::event::{BlockedReason, OperatorName, RecoveryStage};
@@ -22,7 +22,7 @@ pub enum PdActivity {
     ChangeHeld(Option<StoreId>),
     /// A TiFlash replica is missing, and a dead learner takes its place on this running store.
     LearnerInTheWay(StoreId),
-    /// It has added a learner on this store, where another side still lists a dead one.
+    /// It has added a learner on this store, where another compared cluster still lists a dead one.
     LearnerAdded(StoreId),
     /// It runs this operator, and this many in all.
     Operators(OperatorName, usize),
@@ -31,73 +31,88 @@ pub enum PdActivity {
 }
 
 impl PdActivity {
-    /// The remark on the Regions that a scene is about.
+    /// The most important remark on the Regions that a scene is about, if there is any.
     pub(super) fn of(
         view: &ClusterView,
         scene: &Scene,
-        opened: Option<&Opened>,
-        is_contrast: bool,
+        close_up: Option<&Opened>,
+        is_side_by_side: bool,
     ) -> Option<PdActivity> {
         let pd = &view.pd;
+        if !pd.is_serving {
+            return Some(PdActivity::Silent);
+        }
+        if view.is_recovering() {
+            return Some(PdActivity::Recovery(pd.recovery.stage));
+        }
+
+        // Only a Region's leader carries out an operator.
         let is_shown = |region| view.matrix.row(region).is_some_and(|row| scene.is_about(row));
-        // Without a leader, nobody carries an operator out.
-        let is_led = |region| view.matrix.row(region).is_some_and(|row| row.leader.is_some());
-        let operators = pd.operators.iter().filter(|it| is_shown(it.region) && is_led(it.region));
-        let operators: Vec<_> = operators.collect();
-        let is_troubled =
+        let has_leader = |region| view.matrix.row(region).is_some_and(|row| row.leader.is_some());
+        let operators: Vec<_> = pd
+            .operators
+            .iter()
+            .filter(|operator| is_shown(operator.region) && has_leader(operator.region))
+            .collect();
+        let is_unrepaired =
             view.headline.leaderless > 0 || view.headline.dead_peers > 0 && operators.is_empty();
-        let mut rows = view.matrix.rows.iter().filter(|row| scene.is_about(row));
-        let is_about_tables = matches!(scene.subject, Subject::Tables(_));
-        Some(if !pd.is_serving {
-            PdActivity::Silent
-        } else if view.is_recovering() {
-            PdActivity::Recovery(pd.recovery.stage)
-        } else if pd.recovery.stage == RecoveryStage::Failed && is_troubled {
-            PdActivity::RecoveryFailed
-        } else if view.tables.iter().any(|table| table.held.is_some()) {
-            let list = opened.iter().flat_map(|opened| &opened.list);
-            let unknown = list.filter(|listed| listed.standing == Standing::Unknown);
-            PdActivity::ChangeHeld(unknown.max_by_key(|it| it.engine).map(|it| it.store))
-        } else if scene.has_two_lists() {
+        if pd.recovery.stage == RecoveryStage::Failed && is_unrepaired {
+            return Some(PdActivity::RecoveryFailed);
+        }
+
+        if view.tables.iter().any(|table| table.held.is_some()) {
+            // Name a member's store of which PD has no record, preferably a TiFlash store.
+            let entries = close_up.iter().flat_map(|detail| &detail.list);
+            let unknown = entries.filter(|entry| entry.standing == Standing::Unknown);
+            let store = unknown.max_by_key(|entry| entry.engine).map(|entry| entry.store);
+            return Some(PdActivity::ChangeHeld(store));
+        }
+        if scene.has_two_lists() {
             return None;
-        } else if is_about_tables
+        }
+
+        let mut rows = view.matrix.rows.iter().filter(|row| scene.is_about(row));
+        if matches!(scene.subject, Subject::Tables(_))
             && let Some((row, store)) =
                 rows.find_map(|row| Some((row, learner_in_the_way(row, view)?)))
         {
-            // PD answers once the replica has been set anew, or beside the answer of another side.
-            let is_asked =
-                view.tables.iter().any(|it| Some(it.id) == row.table_id && !it.available);
-            let is_meant = scene.stores.is_empty() || scene.stores.contains(&store);
-            if !is_meant || !is_asked && !is_contrast {
-                return None;
-            }
-            PdActivity::LearnerInTheWay(store)
-        } else if let Some(store) = opened.and_then(|opened| opened.replaced) {
-            PdActivity::LearnerAdded(store)
-        } else if let Some(first) = operators.first() {
-            PdActivity::Operators(first.name, operators.len())
-        } else {
-            let mut blocked = pd.blocked.iter().filter(|it| is_shown(it.region));
-            PdActivity::Blocked(blocked.find(|it| still_holds(it, view))?.why)
-        })
+            // Show this only once the table waits for its replica, or beside another cluster.
+            let is_waiting =
+                view.tables.iter().any(|table| Some(table.id) == row.table_id && !table.available);
+            let is_in_scene = scene.stores.is_empty() || scene.stores.contains(&store);
+            let is_relevant = is_in_scene && (is_waiting || is_side_by_side);
+            return is_relevant.then_some(PdActivity::LearnerInTheWay(store));
+        }
+        if let Some(store) = close_up.and_then(|detail| detail.replaced) {
+            return Some(PdActivity::LearnerAdded(store));
+        }
+        if let Some(first) = operators.first() {
+            return Some(PdActivity::Operators(first.name, operators.len()));
+        }
+        let blocked = pd
+            .blocked
+            .iter()
+            .find(|repair| is_shown(repair.region) && still_holds(repair, view))?;
+        Some(PdActivity::Blocked(blocked.why))
     }
 }
 
-/// Whether the picture still shows the reason of a blockage. PD keeps it until its next patrol, or
-/// until the Region's next report.
+/// Whether PD's reason for a blocked repair still matches the cluster. PD keeps an outdated reason
+/// until its next patrol, or until the Region's next report.
 fn still_holds(blocked: &BlockedRepair, view: &ClusterView) -> bool {
     match blocked.why {
         BlockedReason::NoStoreToReplace | BlockedReason::NoStoreToAdd => !blocked.has_new_store,
         BlockedReason::PeerDownStoreUp => view.matrix.row(blocked.region).is_some_and(|row| {
-            view.matrix.members(row).any(|(cell, lane)| {
-                lane.store == blocked.peer.store && !(cell.runs_on(lane) && lane.is_up())
+            view.matrix.members(row).any(|(cell, store)| {
+                store.store == blocked.peer.store && !(cell.runs_on(store) && store.is_up())
             })
         }),
         BlockedReason::OrphanKeptWhileUnhealthy => true,
     }
 }
 
-/// The running TiFlash store on which a Region that lacks its replica lists a dead learner.
+/// The running TiFlash store on which a Region that lacks its TiFlash replica has a dead learner.
+/// `None` also if the Region has not reported to PD, or already has an operator.
 fn learner_in_the_way(row: &RegionRow, view: &ClusterView) -> Option<StoreId> {
     let is_unreported = row.pd_leader.is_none();
     if !row.short
@@ -106,7 +121,7 @@ fn learner_in_the_way(row: &RegionRow, view: &ClusterView) -> Option<StoreId> {
     {
         return None;
     }
-    let dead = Mark::all(row, &view.matrix).filter(|(_, mark)| *mark == Mark::Dead);
-    let mut lanes = dead.map(|(at, _)| &view.matrix.lanes[at]);
-    lanes.find(|lane| lane.engine == Engine::TiFlash && lane.is_up()).map(|lane| lane.store)
+    let dead = Mark::all(row, &view.matrix).filter(|(_, state)| *state == Mark::Dead);
+    let mut stores = dead.map(|(index, _)| &view.matrix.lanes[index]);
+    stores.find(|store| store.engine == Engine::TiFlash && store.is_up()).map(|store| store.store)
 }

@@ -1,4 +1,6 @@
-//! The rows of one side: tables with their status, and Regions with their members.
+//! Builds the rows of one panel, which shows one cluster. A *block* has the status of some tables
+//! and their rows. A row shows one Region, or a *group* of Regions that look alike. A column is the
+//! *card* of one store, or of several merged stores.
 
 use std::rc::Rc;
 
@@ -23,14 +25,14 @@ pub struct Block {
     pub tables: Vec<(TableId, Rc<str>)>,
     /// Whether clients can write to all their Regions, including those without a row here.
     pub accepts_writes: bool,
-    /// Whether they can to at least one.
+    /// Whether they can write to at least one.
     pub accepts_some_writes: bool,
     /// The lowest TiFlash progress in percent, and whether all replicas are available.
     pub tiflash: Option<(u64, bool)>,
     /// Whether a Region has TiFlash learners, none of which answers. The progress can stay at 100%.
     pub is_tiflash_silent: bool,
     pub lost_writes: u64,
-    /// For a real cluster, the words in place of all the above.
+    /// For a real cluster, the text that replaces all of the above.
     pub caption: Option<Caption>,
     pub rows: Vec<Row>,
 }
@@ -38,30 +40,30 @@ pub struct Block {
 /// A Region, or several with the same members in the same state.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
-    /// The Regions. The first one stands for all when the row is clicked. Empty on a side that
-    /// lacks them.
+    /// The Regions. The first one stands for all when the row is clicked. Empty in a panel whose
+    /// cluster lacks them.
     pub regions: Vec<RegionId>,
     /// The members, from left to right.
     pub members: Vec<Member>,
     /// Whether the Regions hold only indexes, which have no TiFlash replica.
     pub is_index: bool,
-    /// Their health on this side.
+    /// Their health in this panel.
     pub condition: Condition,
     pub accepts_writes: bool,
-    /// Whether they are neither broken on any side nor differ between the sides.
+    /// Whether they are neither broken in any panel nor differ between the panels.
     pub is_quiet: bool,
     /// The columns in which an exercise wants a change.
     pub wanted: Vec<usize>,
 }
 
-/// A mark in a row.
+/// A replica in a row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Member {
     pub column: usize,
     /// Its store, in the row's first Region.
     pub store: StoreId,
     pub engine: Engine,
-    /// The mark. In a group it is a leader only if it leads all Regions.
+    /// In a group, it is `Leader` only if it leads all Regions.
     pub mark: Mark,
     pub is_learner: bool,
     pub is_destroyed: bool,
@@ -71,7 +73,7 @@ pub struct Member {
     pub is_candidate: bool,
     /// The fault of the link from the leader.
     pub link: Option<LinkFault>,
-    /// Whether its silence costs the Region its majority or a replica.
+    /// Whether it does not answer, and that costs the Region its majority or a replica.
     pub is_harmful: bool,
     /// Its Raft log, if the row is one Region and the log is known.
     pub log: Option<ReplicaLog>,
@@ -88,18 +90,17 @@ pub struct Rest {
     pub at_risk: usize,
 }
 
-/// The inputs for the rows of one side.
+/// The inputs for the rows of one panel.
 pub(super) struct Source<'a> {
     pub(super) view: &'a ClusterView,
     pub(super) detail: &'a Detail,
-    /// The side's place in the picture.
     pub(super) side: usize,
     pub(super) columns: &'a Columns,
     pub(super) focus: &'a Focus,
 }
 
 impl Source<'_> {
-    /// The rows of some groups, under the status of their tables.
+    /// A block with a row for each group, and the status of the groups' tables.
     pub(super) fn block(&self, groups: &[Group<'_>]) -> Block {
         let regions = groups.iter().flat_map(|group| group.regions.iter().flatten());
         let mut tables = SortedSet::new();
@@ -115,41 +116,50 @@ impl Source<'_> {
     pub(super) fn status(&self, ids: &SortedSet<Option<TableId>>) -> Block {
         let (view, matrix) = (self.view, &self.view.matrix);
         let tables = || view.tables.iter().filter(|table| ids.contains(&Some(table.id)));
-        let own = || matrix.rows.iter().filter(|row| ids.contains(&row.table_id));
-        let affected = view.affected.iter().filter(|one| one.lost_writes > 0);
-        let affected = affected.filter(|one| tables().any(|table| *table.name == one.name));
-        let wanted = tables().filter(|table| table.is_wanted());
+        let regions = || matrix.rows.iter().filter(|row| ids.contains(&row.table_id));
+        let with_losses = view.affected.iter().filter(|affected| affected.lost_writes > 0);
+        let with_losses =
+            with_losses.filter(|affected| tables().any(|table| *table.name == affected.name));
+        let tiflash_tables = tables().filter(|table| table.is_wanted());
         let accepts_some_writes =
-            view.pd.gives_timestamps && own().any(|row| matrix.accepts_writes(row));
+            view.pd.gives_timestamps && regions().any(|row| matrix.accepts_writes(row));
+
         Block {
             tables: tables().map(|table| (table.id, table.name.clone())).collect(),
-            is_tiflash_silent: own().any(|row| is_tiflash_silent(row, matrix)),
+            is_tiflash_silent: regions().any(|row| is_tiflash_silent(row, matrix)),
             accepts_some_writes,
-            accepts_writes: accepts_some_writes && own().all(|row| matrix.accepts_writes(row)),
-            tiflash: wanted.map(|table| (table.progress_bp / 100, table.is_ready())).min(),
-            lost_writes: affected.map(|one| one.lost_writes).sum(),
+            accepts_writes: accepts_some_writes && regions().all(|row| matrix.accepts_writes(row)),
+            tiflash: tiflash_tables.map(|table| (table.progress_bp / 100, table.is_ready())).min(),
+            lost_writes: with_losses.map(|affected| affected.lost_writes).sum(),
             caption: None,
             rows: Vec::new(),
         }
     }
 
-    /// The row of Regions that look alike. It is empty if this side lacks them.
+    /// The row of Regions that look alike. It is empty if this panel's cluster lacks them.
     pub(super) fn row(&self, regions: &[&RegionRow]) -> Row {
         let matrix = &self.view.matrix;
+
+        // The first Region stands for the whole row, so put the selected one first.
         let selected = self.focus.selected.and_then(EntityRef::region);
         let mut regions = regions.to_vec();
-        if let Some(at) = regions.iter().position(|row| Some(row.region) == selected) {
-            regions.swap(0, at);
+        if let Some(index) = regions.iter().position(|row| Some(row.region) == selected) {
+            regions.swap(0, index);
         }
         let ids: Vec<RegionId> = regions.iter().map(|row| row.region).collect();
-        let mut wanted = Vec::new();
+
+        // An exercise applies to the first panel only.
+        let mut columns_to_fix = Vec::new();
         for (region, store) in &self.focus.wanted {
             if self.side == 0 && ids.contains(region) {
-                wanted.extend(self.columns.list.iter().position(|it| it.stores.contains(store)));
+                columns_to_fix.extend(
+                    self.columns.list.iter().position(|column| column.stores.contains(store)),
+                );
             }
         }
-        wanted.order();
-        wanted.dedup();
+        columns_to_fix.order();
+        columns_to_fix.dedup();
+
         let first = regions.first();
         Row {
             members: first.map(|first| self.members(first, &regions)).unwrap_or_default(),
@@ -157,65 +167,76 @@ impl Source<'_> {
             condition: first.map(|row| condition(row, matrix)).unwrap_or_default(),
             accepts_writes: first.is_some_and(|row| matrix.accepts_writes(row)),
             is_quiet: false,
-            wanted,
+            wanted: columns_to_fix,
             regions: ids,
         }
     }
 
+    /// The replicas of a row, from left to right. The Regions look alike, so `first` supplies the
+    /// replicas, and the others only add their leaders and link faults.
     fn members(&self, first: &RegionRow, regions: &[&RegionRow]) -> Vec<Member> {
         let matrix = &self.view.matrix;
-        let mut led = vec![0; self.columns.list.len()];
-        for (lane, mark) in regions.iter().flat_map(|row| Mark::all(row, matrix)) {
-            led[self.columns.of_lane[lane]] += usize::from(mark == Mark::Leader);
+        let mut leaders_by_column = vec![0; self.columns.list.len()];
+        for (index, state) in regions.iter().flat_map(|row| Mark::all(row, matrix)) {
+            leaders_by_column[self.columns.of_lane[index]] += usize::from(state == Mark::Leader);
         }
-        let mut marks: Vec<(usize, Mark)> = Mark::all(first, matrix).collect();
-        marks.order_by_key(|(lane, mark)| (self.columns.of_lane[*lane], *mark));
+
+        let mut replicas: Vec<(usize, Mark)> = Mark::all(first, matrix).collect();
+        replicas.order_by_key(|(index, state)| (self.columns.of_lane[*index], *state));
         let is_broken = condition(first, matrix) == Condition::Broken;
         let accepts_writes = matrix.accepts_writes(first);
+        // Only the row of a single Region shows Raft logs.
         let logs = match regions {
             [only] => self.detail.logs.get(&only.region).map_or(&[][..], Vec::as_slice),
             _ => &[],
         };
+
         let mut members = Vec::new();
-        for (at, mark) in marks {
-            let (column, lane) = (self.columns.of_lane[at], &matrix.lanes[at]);
-            let mark = mark.without_leader();
-            // In a fold, the first voter stands for all its leaders.
-            let leads = if mark == Mark::Follower { std::mem::take(&mut led[column]) } else { 0 };
-            let is_spare = accepts_writes && lane.is_stopped() && lane.engine == Engine::TiKv;
-            let log = logs.iter().find(|log| log.store == lane.store).copied();
-            let link_from = |row: &RegionRow| matrix.link(row.leader?, lane.store);
+        for (index, state) in replicas {
+            let column = self.columns.of_lane[index];
+            let store = &matrix.lanes[index];
+            let cell = &first.cells[index];
+            let state = state.without_leader();
+            // On a merged card, the first voter gets the leader count of all its stores.
+            let leader_count = if state == Mark::Follower {
+                std::mem::take(&mut leaders_by_column[column])
+            } else {
+                0
+            };
+            let is_tolerated = accepts_writes && store.is_stopped() && store.engine == Engine::TiKv;
+            let log = logs.iter().find(|log| log.store == store.store).copied();
+            let fault_from_leader = |row: &RegionRow| matrix.link(row.leader?, store.store);
             members.push(Member {
                 column,
-                store: lane.store,
-                engine: lane.engine,
-                mark: if leads == regions.len() { Mark::Leader } else { mark },
-                is_learner: first.cells[at].member.is_some_and(|it| it.role == PeerRole::Learner),
-                is_destroyed: first.cells[at].is_destroyed(),
-                leads,
+                store: store.store,
+                engine: store.engine,
+                mark: if leader_count == regions.len() { Mark::Leader } else { state },
+                is_learner: cell.member.is_some_and(|peer| peer.role == PeerRole::Learner),
+                is_destroyed: cell.is_destroyed(),
+                leads: leader_count,
                 is_candidate: log.is_some_and(|log| log.is_candidate)
                     && !accepts_writes
                     && matrix.can_elect(first),
-                link: regions.iter().map(|row| link_from(row)).min().flatten(),
-                is_harmful: mark.is_silent() && is_broken && !is_spare,
+                link: regions.iter().map(|row| fault_from_leader(row)).min().flatten(),
+                is_harmful: state.is_silent() && is_broken && !is_tolerated,
                 log,
             });
         }
         members
     }
 
-    /// The count of the Regions that have no row.
+    /// Counts the Regions of the groups that have no row; `None` if there are none.
     pub(super) fn rest(&self, groups: &[Group<'_>]) -> Option<Rest> {
-        let mut rest = Rest::default();
+        let mut hidden = Rest::default();
         for regions in groups.iter().map(|group| &group.regions[self.side]) {
             let Some(first) = regions.first() else { continue };
-            rest.regions += regions.len();
+            hidden.regions += regions.len();
             match condition(first, &self.view.matrix) {
                 Condition::Healthy => {}
-                Condition::AtRisk => rest.at_risk += regions.len(),
-                Condition::Broken => rest.broken += regions.len(),
+                Condition::AtRisk => hidden.at_risk += regions.len(),
+                Condition::Broken => hidden.broken += regions.len(),
             }
         }
-        (rest.regions > 0).then_some(rest)
+        (hidden.regions > 0).then_some(hidden)
     }
 }

@@ -1,4 +1,5 @@
-//! The faults that a store's card names, and the partitions of the network.
+//! The fault badges on the stores' cards, and the partitions of the network. A *close-up* is a
+//! scene that shows a single Region. Stores are identified by their index in the matrix.
 
 use std::cmp::Reverse;
 
@@ -11,7 +12,7 @@ use sim::store::StoreStatus;
 use crate::ClusterView;
 use crate::scene::{Grade, Layer, Scene};
 use crate::state::cluster_view::{Lane, Matrix, Space, Standing};
-use crate::state::links::LinkFault;
+use crate::state::links::{FaultyLink, LinkFault};
 use crate::state::marks::StoreMark;
 
 /// A fault of a store, the worst first.
@@ -28,7 +29,7 @@ pub enum Sign {
     NoLink(StoreId),
     /// The link to PD is cut.
     NoPd,
-    /// PD has this state for it, which its bar does not show.
+    /// PD has this status for it, which PD's bar does not show.
     Record(Standing),
     /// It gets no address for this store.
     NoAddress(StoreId),
@@ -64,128 +65,162 @@ impl Sign {
     }
 }
 
-/// The signs and the partition of each lane. A fault that the scene draws anyway gets no sign.
-pub(super) fn of_lanes(view: &ClusterView, scene: &Scene) -> Vec<(Vec<Sign>, usize)> {
-    let matrix = &view.matrix;
-    let partitions = partitions(matrix);
-    let own = |(lane, partition): (&Lane, &usize)| {
-        let mut signs = of_machine(lane, view, scene);
-        if *partition != 0 {
-            signs.push(Sign::CutOff);
-        }
-        (signs, *partition)
-    };
-    let mut all: Vec<(Vec<Sign>, usize)> = matrix.lanes.iter().zip(&partitions).map(own).collect();
+/// The faults that one store's card shows.
+pub(super) struct StoreFaults {
+    /// The worst first.
+    pub(super) badges: Vec<Sign>,
+    /// The number of its network partition; 0 for the largest.
+    pub(super) partition: usize,
+}
 
-    // A faulty link is named at one end: the one with more such links, which is the likely cause.
-    let place = |node| match node {
-        Node::Store(store) => matrix.lanes.iter().position(|lane| lane.store == store),
+/// The faults of each store. A fault that the scene draws anyway gets no badge.
+pub(super) fn of_lanes(view: &ClusterView, scene: &Scene) -> Vec<StoreFaults> {
+    let matrix = &view.matrix;
+    let mut faults = Vec::new();
+    for (store, partition) in matrix.lanes.iter().zip(partitions(matrix)) {
+        let mut badges = of_machine(store, view, scene);
+        if partition != 0 {
+            badges.push(Sign::CutOff);
+        }
+        faults.push(StoreFaults { badges, partition });
+    }
+    add_link_badges(&mut faults, matrix, scene);
+
+    for StoreFaults { badges, .. } in &mut faults {
+        // A store that is cut off needs no second badge for its link to PD.
+        if badges.contains(&Sign::CutOff) {
+            badges.retain(|badge| *badge != Sign::NoPd);
+        }
+        badges.order();
+        badges.dedup();
+    }
+    faults
+}
+
+/// Adds a badge for each faulty link, at the end with more faulty links: that is the likely cause.
+fn add_link_badges(faults: &mut [StoreFaults], matrix: &Matrix, scene: &Scene) {
+    // Each link as the store indexes of its ends, where `None` is PD, and its fault.
+    let store_index = |node| match node {
+        Node::Store(id) => matrix.lanes.iter().position(|store| store.store == id),
         Node::Pd => None,
     };
-    let links: Vec<_> =
-        matrix.live_links().map(|it| (place(it.ends.0), place(it.ends.1), it.fault)).collect();
-    let mut degrees = vec![0; all.len()];
+    let links: Vec<_> = matrix
+        .live_links()
+        .map(|&FaultyLink { ends: (a, b), fault }| (store_index(a), store_index(b), fault))
+        .collect();
+    let mut link_counts = vec![0; faults.len()];
     for end in links.iter().flat_map(|(a, b, _)| [a, b]).flatten() {
-        degrees[*end] += 1;
+        link_counts[*end] += 1;
     }
+
     let leader = scene.region().and_then(|region| matrix.row(region)?.leader);
     for (a, b, fault) in links {
-        let (named, other) = match (a, b) {
-            (Some(a), Some(b)) if degrees[a] > degrees[b] => (a, Some(b)),
-            (other, Some(named)) | (Some(named), other @ None) => (named, other),
+        let (blamed, other) = match (a, b) {
+            (Some(a), Some(b)) if link_counts[a] > link_counts[b] => (a, Some(b)),
+            (other, Some(blamed)) | (Some(blamed), other @ None) => (blamed, other),
             (None, None) => continue,
         };
-        // A close view draws the leader's slow links as arcs with a label of their own.
+
+        // A close-up draws the leader's slow links as arcs with a label of their own.
         let is_labeled = |end: usize| {
             let store = matrix.lanes[end].store;
             scene.region().is_some_and(|region| matrix.has_member(region, store))
                 && leader.is_some_and(|leader| matrix.link(leader, store) == Some(fault))
         };
-        let has_arc = other.is_some_and(|other| is_labeled(named) || is_labeled(other));
-        let sign = match (fault, other) {
+        let has_arc = other.is_some_and(|other| is_labeled(blamed) || is_labeled(other));
+        let badge = match (fault, other) {
             (LinkFault::Cut, None) => Sign::NoPd,
-            (LinkFault::Cut, Some(other)) if partitions[other] != partitions[named] => continue,
+            // The gap between two partitions already shows this cut.
+            (LinkFault::Cut, Some(other))
+                if faults[other].partition != faults[blamed].partition =>
+            {
+                continue;
+            }
             (LinkFault::Cut, Some(other)) => Sign::NoLink(matrix.lanes[other].store),
             (LinkFault::Unreliable | LinkFault::Slow(_), _) if has_arc => continue,
             (LinkFault::Unreliable, _) => Sign::Unreliable,
             (LinkFault::Slow(ms), _) => Sign::SlowLink(ms),
         };
-        all[named].0.push(sign);
+        faults[blamed].badges.push(badge);
     }
-    for (signs, _) in &mut all {
-        if signs.contains(&Sign::CutOff) {
-            signs.retain(|sign| *sign != Sign::NoPd);
-        }
-        signs.order();
-        signs.dedup();
-    }
-    all
 }
 
-fn of_machine(lane: &Lane, view: &ClusterView, scene: &Scene) -> Vec<Sign> {
-    let mut signs = Vec::new();
-    // The data of a store that PD has removed is no loss any more.
-    if lane.has_lost_disk && !lane.is_gone() {
-        signs.push(Sign::DiskLost);
+/// The badges for a store's own faults, as opposed to those of its links.
+fn of_machine(store: &Lane, view: &ClusterView, scene: &Scene) -> Vec<Sign> {
+    let mut badges = Vec::new();
+    // A lost disk no longer matters once PD has removed the store.
+    if store.has_lost_disk && !store.is_gone() {
+        badges.push(Sign::DiskLost);
     }
-    // Faults of links are found from the links themselves.
-    let marks = lane.marks.iter().filter(|it| !matches!(it, StoreMark::Cut | StoreMark::Disturbed));
-    signs.extend(marks.copied().map(Sign::Machine));
-    // In a close view, PD's bar lists members instead of states. That of a stopped store goes
-    // without saying, unless the scene is about this store.
-    let is_plain = lane.is_stopped() && !scene.stores.contains(&lane.store);
-    let is_up = lane.standing == Standing::Known(StoreStatus::Up);
+    // `add_link_badges` covers the faults of links.
+    let faults =
+        store.marks.iter().filter(|fault| !matches!(fault, StoreMark::Cut | StoreMark::Disturbed));
+    badges.extend(faults.copied().map(Sign::Machine));
+
+    // In a close-up, PD's bar lists members instead of the stores' status, so a badge shows it.
+    // The status of a stopped store is obvious, unless the scene is about that store.
+    let is_obvious = store.is_stopped() && !scene.stores.contains(&store.store);
+    let is_up = store.standing == Standing::Known(StoreStatus::Up);
     if scene.region().is_some()
         && view.pd.is_serving
         && !is_up
-        && !is_plain
+        && !is_obvious
         && !scene.has_two_lists()
     {
-        signs.push(Sign::Record(lane.standing));
+        badges.push(Sign::Record(store.standing));
     }
-    if lane.is_stopped() {
-        return signs;
+
+    if store.is_stopped() {
+        return badges;
     }
     if !scene.layers.has(Layer::Disks) {
-        match lane.space {
+        match store.space {
             Space::Enough => {}
-            Space::Low => signs.push(Sign::LowSpace),
-            Space::Full => signs.push(Sign::DiskFull),
+            Space::Low => badges.push(Sign::LowSpace),
+            Space::Full => badges.push(Sign::DiskFull),
         }
     }
     // Failing lookups are a subject of their own, which an author shows in another step.
     if !scene.layers.has(Layer::Caches) && !scene.is_staged {
-        let failing = view.matrix.failing_lookups().filter(|arc| arc.from == lane.store);
-        signs.extend(failing.last().map(|arc| Sign::NoAddress(arc.to)));
+        let failing = view.matrix.failing_lookups().filter(|lookup| lookup.from == store.store);
+        if let Some(lookup) = failing.last() {
+            badges.push(Sign::NoAddress(lookup.to));
+        }
     }
-    signs
+    badges
 }
 
-/// The group of each lane among the running stores that can reach each other, directly or not.
-/// Group 0 is the one with the most stores; among equals, the one that reaches PD.
+/// The partition number of each store. A partition is the running stores that reach each other,
+/// directly or not. Number 0 is the largest; among equals, the one that reaches PD.
 fn partitions(matrix: &Matrix) -> Vec<usize> {
-    let lanes = &matrix.lanes;
-    let mut groups = vec![0; lanes.len()];
+    let stores = &matrix.lanes;
+    let mut partitions = vec![0; stores.len()];
     if !matrix.live_links().any(|link| link.fault == LinkFault::Cut) {
-        return groups;
+        return partitions;
     }
-    let running: Vec<usize> = (0..lanes.len()).filter(|at| !lanes[*at].is_stopped()).collect();
-    let is_cut = |a: usize, b: Node| matrix.link(lanes[a].store, b) == Some(LinkFault::Cut);
-    let mut joined = UnionFind::new(lanes.len());
-    for (done, a) in running.iter().enumerate() {
-        for b in &running[..done] {
-            if !joined.equiv(*a, *b) && !is_cut(*a, lanes[*b].store.into()) {
-                joined.union(*a, *b);
+
+    // Join every two running stores whose link is not cut.
+    let running: Vec<usize> =
+        (0..stores.len()).filter(|index| !stores[*index].is_stopped()).collect();
+    let is_cut = |a: usize, b: Node| matrix.link(stores[a].store, b) == Some(LinkFault::Cut);
+    let mut sets = UnionFind::new(stores.len());
+    for (position, a) in running.iter().enumerate() {
+        for b in &running[..position] {
+            if !sets.equiv(*a, *b) && !is_cut(*a, stores[*b].store.into()) {
+                sets.union(*a, *b);
             }
         }
     }
-    let members = |root: usize| running.iter().filter(|at| joined.find(**at) == root).count();
-    let mut roots: Vec<usize> = running.iter().copied().filter(|at| members(*at) > 0).collect();
-    roots.order_by_cached_key(|root| (Reverse(members(*root)), is_cut(*root, Node::Pd)));
-    for (group, root) in roots.into_iter().enumerate() {
-        for at in running.iter().filter(|at| joined.find(**at) == root) {
-            groups[*at] = group;
+
+    // Number the sets from the largest to the smallest.
+    let set_size = |root: usize| running.iter().filter(|index| sets.find(**index) == root).count();
+    let mut roots: Vec<usize> =
+        running.iter().copied().filter(|index| set_size(*index) > 0).collect();
+    roots.order_by_cached_key(|root| (Reverse(set_size(*root)), is_cut(*root, Node::Pd)));
+    for (number, root) in roots.into_iter().enumerate() {
+        for index in running.iter().filter(|index| sets.find(**index) == root) {
+            partitions[*index] = number;
         }
     }
-    groups
+    partitions
 }

@@ -9,7 +9,7 @@ use crate::EntityRef;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Target {
-    /// The switch of a store, or of all stores of a fold.
+    /// The power switch of a store, or of all stores on a merged card.
     Switch(Vec<StoreId>),
     /// A store, Region, peer or table, or PD.
     Entity(EntityRef),
@@ -19,11 +19,12 @@ pub enum Target {
     Cache(StoreId, StoreId),
     /// The slow or unreliable links of a store.
     Link(StoreId),
-    /// The count of the Regions that are folded away.
+    /// The count of the hidden Regions.
     MoreRegions,
 }
 
 impl Target {
+    /// Parses the text that `Display` writes, such as `switch:1,2` or `peer:10:3`.
     pub fn parse(text: &str) -> Option<Target> {
         let store = |id: &str| id.parse().ok().map(StoreId);
         let stores = |ids: &str| ids.split(',').map(store).collect::<Option<_>>();

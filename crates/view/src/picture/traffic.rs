@@ -1,8 +1,11 @@
-//! The messages in a picture. Each dot is a message that the simulation has sent.
+//! The messages in a picture. Each *dot* is a message that the simulation has sent, and a *flight*
+//! is the state of a moving dot.
 //!
-//! A message takes a few milliseconds, so its dot takes longer than it did, and waits for the dot
-//! that caused it: a write first travels from the application to the leader, and an answer follows
-//! its request. Messages that find their edge taken are left out.
+//! A message takes a few simulated milliseconds, so its dot is slowed down in *wall time*, the
+//! user's real time. A dot also waits for the dot that caused it: a write first travels from the
+//! application to the leader, and an answer follows its request. An *edge* is a pair of nodes
+//! within one Region; a message whose edge is busy is left out. Only a *slow* dot, on a delayed
+//! link, follows the simulated clock. A *close-up* shows a single Region.
 
 use sim::fault::Node;
 use sim::traffic::{Content, Message};
@@ -13,8 +16,7 @@ use super::{Panel, PdActivity};
 use crate::scene::{Layer, Layers};
 use crate::state::links::LinkFault;
 
-/// The viewer's milliseconds for which a dot moves at least. One with a label takes longer, so that
-/// it can be read.
+/// The minimum wall time of a flight. A dot with a label takes longer, so that it can be read.
 const FLIGHT_MS: f64 = 480.0;
 const LABELED_FLIGHT_MS: f64 = 900.0;
 
@@ -27,19 +29,28 @@ const RECENT_MS: u64 = 1_000;
 /// A message that takes this long moves with the simulated clock.
 const SLOW_MS: u64 = 100;
 
-/// How far the arrival of a slow dot may be off before it changes its pace: this share of the time
-/// that is left, and so many of the viewer's milliseconds.
+/// How far the arrival of a slow dot may be off before it changes its pace: this share of the
+/// remaining time, plus this many milliseconds of wall time.
 const DRIFT: f64 = 0.15;
 const DRIFT_MS: f64 = 30.0;
 
 const MOST_DOTS: usize = 36;
 
-/// The most messages on one edge of a close view: an election has four.
+/// The most messages on one edge of a close-up: an election has four.
 const LONGEST_EXCHANGE: usize = 4;
 
+/// The progress at which a fast dot waits until its message has arrived in the simulation.
+const WAITING_PROGRESS: f64 = 0.8;
+
+/// In a still picture, slow dots are spread over this part of their arc, because a dot at either
+/// end would cover a replica.
+const STILL_PROGRESS_START: f64 = 0.25;
+const STILL_PROGRESS_SPAN: f64 = 0.55;
+
+/// A message as it is drawn.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Dot {
-    /// Tells it from the other dots of its panel, for as long as it flies.
+    /// Unique among the dots of its panel, for as long as it flies.
     pub id: u64,
     pub route: Route,
     /// Its kind, and the index that it is about.
@@ -52,12 +63,12 @@ pub struct Dot {
     pub leg: Option<Leg>,
 }
 
-/// How a dot goes on from where it is, as far as that is known.
+/// How a dot moves on from its current position, as far as that is known.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Leg {
     /// The progress that it reaches. Below 1, it stays there until the simulation has caught up.
     pub to: f64,
-    /// The viewer's time until it sets out, during which it is not seen.
+    /// The wall time until it sets out, during which it is hidden.
     pub waits_ms: f64,
     pub lasts_ms: f64,
     /// How often the dot has changed its pace.
@@ -71,18 +82,18 @@ impl Dot {
     }
 }
 
-/// The way of a message, by columns.
+/// The path of a dot. Stores are given as column indexes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Route {
-    /// From the application to the leader in a close view.
+    /// From the application to the leader in a close-up.
     FromApp(usize),
     /// From a store to PD.
     ToPd(usize),
     /// From PD to a store.
     FromPd(usize),
-    /// From one store to another, along the n-th row.
+    /// From one store to another, along the row with the third index.
     Row(usize, usize, usize),
-    /// From one store to another, along an arc of a close view.
+    /// From one store to another, along an arc of a close-up.
     Arc(usize, usize),
 }
 
@@ -92,11 +103,11 @@ pub struct Traffic {
     seen: u64,
     at: Millis,
     flights: Vec<Flight>,
-    /// The newest write that has left the application.
+    /// The log index of the newest write that has left the application.
     written: u64,
     /// The number of flights so far.
     begun: u64,
-    /// The simulated time that has passed in one of the viewer's milliseconds, at the last step.
+    /// Simulated milliseconds per millisecond of wall time, in the last step.
     speed: f64,
 }
 
@@ -106,49 +117,55 @@ struct Flight {
     message: Message,
     /// Whether it is the application's request that led to `message`.
     is_from_app: bool,
-    /// The viewer's time since the dot set out; negative while it waits.
+    /// The wall time since the dot set out; negative while it waits.
     age_ms: f64,
     duration_ms: f64,
     /// `Some` on a slow link.
     pace: Option<Pace>,
 }
 
-/// The way of a dot that moves with the simulated clock, for as long as that keeps its speed.
+/// The movement of a slow dot. It stays valid while the simulated clock keeps its speed.
 #[derive(Clone, Copy, Debug)]
 struct Pace {
     progress: f64,
-    /// The viewer's time until it arrives; `None` while the clock stands.
+    /// The wall time until it arrives; `None` while the simulation is paused.
     left_ms: Option<f64>,
     changes: u32,
 }
 
 impl Traffic {
-    /// Moves the dots on by `wall_ms` of the viewer's time, and adds new messages.
+    /// Moves the dots on by `wall_ms` of wall time, and adds dots for the cluster's new messages.
     pub fn advance(&mut self, cluster: &Cluster, wall_ms: f64, panel: &Panel, layers: Layers) {
-        let (log, now) = (cluster.traffic(), cluster.now());
+        let log = cluster.traffic();
+        let now = cluster.now();
+        // Start over if the run has gone back in time. The IDs of dots stay unique.
         if now < self.at || log.total() < self.seen {
             *self = Traffic { begun: self.begun, ..Traffic::default() };
         }
         if 0.0 < wall_ms && 0 < self.seen {
             self.speed = now.since(self.at) as f64 / wall_ms;
         }
+
         self.flights.retain_mut(|flight| {
             flight.pass(wall_ms);
             flight.progress(now) < 1.0
         });
+
         for message in log.since(self.seen).filter(|message| is_recent(message, now)) {
             let Some(route) = route(message, panel, layers) else { continue };
-            let is_close = matches!(route, Route::Arc(..));
-            if is_close && self.is_new_write(message, cluster) {
+            let is_close_up = matches!(route, Route::Arc(..));
+            if is_close_up && self.is_new_write(message, cluster) {
                 let flight = self.new_flight(message, APP_FLIGHT_MS);
                 self.flights.push(Flight { is_from_app: true, ..flight });
             }
-            self.admit(message, is_close, layers);
+            self.admit(message, is_close_up, layers);
         }
+
         for flight in self.flights.iter_mut().filter(|flight| flight.is_slow()) {
             flight.keep_pace(now, self.speed);
         }
-        (self.seen, self.at) = (log.total(), now);
+        self.seen = log.total();
+        self.at = now;
     }
 
     /// The dots of a panel that are under way, or wait to set out.
@@ -156,27 +173,42 @@ impl Traffic {
         let dot = |flight: &Flight| {
             let mut route = route(&flight.message, panel, layers)?;
             if flight.is_from_app {
+                // The application's request goes to the sender of the message, which is the leader.
                 let Route::Arc(leader, _) = route else { return None };
                 route = Route::FromApp(leader);
             }
-            let (content, is_slow) = (flight.message.content, flight.is_slow());
-            let (progress, leg) = flight.leg(self.at);
-            Some(Dot { id: flight.id, route, content, progress, is_slow, leg: Some(leg) })
+            let (progress, motion) = flight.leg(self.at);
+            Some(Dot {
+                id: flight.id,
+                route,
+                content: flight.message.content,
+                progress,
+                is_slow: flight.is_slow(),
+                leg: Some(motion),
+            })
         };
         self.flights.iter().filter_map(dot).collect()
     }
 
     fn new_flight(&mut self, message: &Message, duration_ms: f64) -> Flight {
         self.begun += 1;
-        let (id, message) = (self.begun, *message);
-        Flight { id, message, is_from_app: false, age_ms: 0.0, duration_ms, pace: None }
+        Flight {
+            id: self.begun,
+            message: *message,
+            is_from_app: false,
+            age_ms: 0.0,
+            duration_ms,
+            pace: None,
+        }
     }
 
-    /// The log entries whose blocks have not landed, each with the store that it is bound for.
+    /// The log entries whose dots have not arrived, each as the receiving store and the log index.
     pub fn entries_in_flight(&self) -> Vec<(StoreId, u64)> {
         let entry = |flight: &Flight| {
             let Message { from, to, content, .. } = flight.message;
-            match (if flight.is_from_app { from } else { to }, content) {
+            // The application's request goes to the leader, which is the sender of the message.
+            let receiver = if flight.is_from_app { from } else { to };
+            match (receiver, content) {
                 (Node::Store(store), Content::Entries(index)) => Some((store, index)),
                 _ => None,
             }
@@ -184,51 +216,63 @@ impl Traffic {
         self.flights.iter().filter_map(entry).collect()
     }
 
-    /// Whether a message is the first to carry a client's write, and the application is free.
+    /// Whether to draw a dot from the application for this message: it is the first to carry the
+    /// newest client write, and no other such dot is under way. Records the write as seen.
     fn is_new_write(&mut self, message: &Message, cluster: &Cluster) -> bool {
         let (Content::Entries(index), Some(region)) = (message.content, message.region) else {
             return false;
         };
-        let is_write = cluster.leader_of(region).is_some_and(|leader| leader.is_write(index));
-        let is_newest = cluster.leader_of(region).is_some_and(|it| it.last_index() == index);
-        is_write
-            && is_newest
-            && std::mem::replace(&mut self.written, index) != index
-            && !self.flights.iter().any(|flight| flight.is_from_app)
+        let Some(leader) = cluster.leader_of(region) else { return false };
+        if !leader.is_write(index) || leader.last_index() != index || self.written == index {
+            return false;
+        }
+        self.written = index;
+        !self.flights.iter().any(|flight| flight.is_from_app)
     }
 
-    fn admit(&mut self, message: &Message, is_close: bool, layers: Layers) {
-        let on_edge = |it: &Flight| !it.is_from_app && edge(&it.message) == edge(message);
+    /// Starts a flight for a message, unless its edge is busy or the picture is crowded.
+    fn admit(&mut self, message: &Message, is_close_up: bool, layers: Layers) {
+        let is_on_edge =
+            |flight: &Flight| !flight.is_from_app && edge(&flight.message) == edge(message);
         let importance = importance(message.content);
-        // A request takes the edge from less important messages.
+        let is_control = importance > Importance::Replication;
+
+        // A request displaces less important messages from its edge.
         if !is_answer(message.content) {
-            self.flights
-                .retain(|it| !on_edge(it) || importance <= self::importance(it.message.content));
+            self.flights.retain(|other| {
+                !is_on_edge(other) || self::importance(other.message.content) >= importance
+            });
         }
-        let is_labeled = importance > 1 || layers.has(Layer::Raft) && is_close;
+
+        let is_labeled = is_control || layers.has(Layer::Raft) && is_close_up;
         let duration_ms = if is_labeled { LABELED_FLIGHT_MS } else { FLIGHT_MS };
         let mut flight = self.new_flight(message, duration_ms);
-        let mut ahead = self.flights.iter().filter(|flight| on_edge(flight));
-        let (count, last) = (ahead.clone().count(), ahead.next_back());
-        let remainder = |flight: &Flight| (flight.age_ms - flight.duration_ms).min(0.0);
-        let continues = |last: &Flight| {
-            let is_exchange = is_close && importance > 1 && count < LONGEST_EXCHANGE;
+
+        // On a busy edge, only a reply to the last message may queue behind it.
+        let mut on_edge = self.flights.iter().filter(|flight| is_on_edge(flight));
+        let has_room = on_edge.clone().count() < LONGEST_EXCHANGE;
+        let is_reply_to = |last: &Flight| {
+            let is_exchange = is_close_up && is_control && has_room;
             last.message.to == message.from
                 && (is_answer(message.content) || is_exchange)
                 && self::importance(last.message.content) == importance
         };
-        match last {
+        match on_edge.next_back() {
             // A slow link has several entries on it at once.
-            _ if flight.is_slow() && is_close && count < LONGEST_EXCHANGE => {}
-            Some(last) if continues(last) => flight.age_ms = remainder(last),
+            _ if flight.is_slow() && is_close_up && has_room => {}
+            Some(last) if is_reply_to(last) => flight.wait_for(last),
             Some(_) => return,
+            // The request of this answer was not drawn.
             None if is_answer(message.content) && !flight.is_slow() => return,
-            None if importance <= 1 && self.flights.len() >= MOST_DOTS => return,
+            None if !is_control && self.flights.len() >= MOST_DOTS => return,
             None => {}
         }
-        let request = self.flights.iter().find(|it| it.is_from_app);
-        if let Some(request) = request.filter(|it| it.message.content == message.content) {
-            flight.age_ms = remainder(request);
+
+        // The leader passes a write on only after the application's dot has reached it.
+        if let Some(request) = self.flights.iter().find(|other| other.is_from_app)
+            && request.message.content == message.content
+        {
+            flight.wait_for(request);
         }
         self.flights.push(flight);
     }
@@ -239,6 +283,13 @@ impl Flight {
         !self.is_from_app && is_slow(&self.message)
     }
 
+    /// Delays this flight until `earlier` has arrived.
+    fn wait_for(&mut self, earlier: &Flight) {
+        self.age_ms = (earlier.age_ms - earlier.duration_ms).min(0.0);
+    }
+
+    /// Lets `wall_ms` of wall time pass. A slow dot covers the same share of its remaining path as
+    /// of its remaining time.
     fn pass(&mut self, wall_ms: f64) {
         self.age_ms += wall_ms;
         let flown_ms = self.age_ms.clamp(0.0, wall_ms);
@@ -251,19 +302,23 @@ impl Flight {
 
     /// Aims a slow dot at the moment when its message arrives, if the clock goes on at `speed`.
     fn keep_pace(&mut self, now: Millis, speed: f64) {
-        let least_ms = self.duration_ms - self.age_ms.max(0.0);
-        let due_ms = if self.message.arrives_at <= now {
-            Some(least_ms)
+        let min_left_ms = self.duration_ms - self.age_ms.max(0.0);
+        // The wall time in which the dot should arrive; unknown while the simulation is paused.
+        let due_ms = if now >= self.message.arrives_at {
+            Some(min_left_ms)
         } else if 0.0 < speed {
-            let waits_ms = (-self.age_ms).max(0.0);
-            Some(least_ms.max(self.message.arrives_at.since(now) as f64 / speed - waits_ms))
+            let delay_ms = (-self.age_ms).max(0.0);
+            Some(min_left_ms.max(self.message.arrives_at.since(now) as f64 / speed - delay_ms))
         } else {
             None
         };
-        // After a pause, a message is already some way along.
+
+        // After a pause, a new dot's message is already some way along.
         let is_under_way = 0.0 <= self.age_ms && now < self.message.arrives_at;
         let progress = if is_under_way { simulated_progress(&self.message, now) } else { 0.0 };
         let pace = self.pace.get_or_insert(Pace { progress, left_ms: due_ms, changes: 0 });
+
+        // Tolerate a small drift, so that the pace does not change in every frame.
         let is_on_time = match (pace.left_ms, due_ms) {
             (Some(left_ms), Some(due_ms)) => (left_ms - due_ms).abs() < DRIFT * due_ms + DRIFT_MS,
             (left_ms, due_ms) => left_ms == due_ms,
@@ -274,14 +329,15 @@ impl Flight {
         }
     }
 
-    /// Where its dot is, and how that goes on.
+    /// The dot's current progress, and how it moves on from there.
     fn leg(&self, now: Millis) -> (f64, Leg) {
         let waits_ms = (-self.age_ms).max(0.0);
         if let Some(Pace { progress, left_ms, changes }) = self.pace {
             let to = if left_ms.is_some() { 1.0 } else { progress };
             return (progress, Leg { to, waits_ms, lasts_ms: left_ms.unwrap_or(0.0), changes });
         }
-        let (progress, to) = (self.progress(now).max(0.0), self.limit(now));
+        let progress = self.progress(now).max(0.0);
+        let to = self.limit(now);
         (progress, Leg { to, waits_ms, lasts_ms: (to - progress) * self.duration_ms, changes: 0 })
     }
 
@@ -289,14 +345,14 @@ impl Flight {
         (self.age_ms / self.duration_ms).min(self.limit(now))
     }
 
-    /// How far the dot may be: it never arrives before its message.
+    /// The furthest that the dot may be: it never arrives before its message.
     fn limit(&self, now: Millis) -> f64 {
-        if self.is_from_app || self.message.arrives_at <= now {
+        if self.is_from_app || now >= self.message.arrives_at {
             1.0
         } else if self.is_slow() {
             simulated_progress(&self.message, now)
         } else {
-            0.8
+            WAITING_PROGRESS
         }
     }
 }
@@ -322,22 +378,35 @@ fn is_answer(content: Content) -> bool {
     matches!(content, Has(_) | Granted | Rejected | HeartbeatResponse | Address | NoAddress)
 }
 
-/// A more important message takes an edge from a less important one.
-fn importance(content: Content) -> u8 {
+/// A more important message displaces a less important one from its edge. The least comes first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Importance {
+    Heartbeat,
+    Replication,
+    /// Elections, lookups and all other messages that are not routine.
+    Control,
+    Snapshot,
+}
+
+fn importance(content: Content) -> Importance {
     match content {
-        Content::Heartbeat | Content::HeartbeatResponse | Content::Commit(_) => 0,
-        Content::Entries(_) | Content::Has(_) => 1,
-        Content::Snapshot => 3,
-        _ => 2,
+        Content::Heartbeat | Content::HeartbeatResponse | Content::Commit(_) => {
+            Importance::Heartbeat
+        }
+        Content::Entries(_) | Content::Has(_) => Importance::Replication,
+        Content::Snapshot => Importance::Snapshot,
+        _ => Importance::Control,
     }
 }
 
-/// The way of a message; `None` if it cannot arrive, or the scene does not show it.
+/// The path of a message's dot; `None` if the message cannot arrive, or the scene does not show it.
 fn route(message: &Message, panel: &Panel, layers: Layers) -> Option<Route> {
-    let is_routine = importance(message.content) == 0 || matches!(message.content, Content::Has(_));
+    let is_routine = importance(message.content) == Importance::Heartbeat
+        || matches!(message.content, Content::Has(_));
     if !layers.has(Layer::Messages) || is_routine && !layers.has(Layer::Raft) {
         return None;
     }
+
     let column = |store| running(&panel.columns, store);
     let (from, to) = match (message.from, message.to) {
         (Node::Store(from), Node::Store(to)) => (from, to),
@@ -346,28 +415,41 @@ fn route(message: &Message, panel: &Panel, layers: Layers) -> Option<Route> {
         (Node::Pd, Node::Store(to)) => return column(to).map(Route::FromPd),
         (Node::Pd, Node::Pd) => return None,
     };
-    let (at, row) =
+
+    // A row shows the messages of its first Region only.
+    let (row_index, row) =
         panel.rows().enumerate().find(|(_, row)| row.regions.first() == message.region.as_ref())?;
-    let is_cut =
-        |store| row.members.iter().any(|it| it.store == store && it.link == Some(LinkFault::Cut));
     let (start, end) = (column(from)?, column(to)?);
     if start == end || panel.columns[start].is_cut_from(&panel.columns[end]) {
         return None;
     }
-    let leads = |store| row.members.iter().any(|it| it.store == store && it.mark.leads());
-    if leads(from) && is_cut(to) || leads(to) && is_cut(from) {
+
+    let is_cut_from_leader = |store| {
+        row.members
+            .iter()
+            .any(|member| member.store == store && member.link == Some(LinkFault::Cut))
+    };
+    let is_leader =
+        |store| row.members.iter().any(|member| member.store == store && member.mark.leads());
+    if is_leader(from) && is_cut_from_leader(to) || is_leader(to) && is_cut_from_leader(from) {
         return None;
     }
-    Some(if panel.opened.is_some() { Route::Arc(start, end) } else { Route::Row(start, end, at) })
+    Some(if panel.opened.is_some() {
+        Route::Arc(start, end)
+    } else {
+        Route::Row(start, end, row_index)
+    })
 }
 
 /// The requests for a still picture: all entries on slow links, and on each other edge the most
 /// important recent one.
 pub(super) fn latest(cluster: &Cluster) -> Vec<Message> {
-    let (now, mut latest, mut slow) = (cluster.now(), sim::sorted::SortedMap::new(), Vec::new());
+    let now = cluster.now();
+    let mut by_edge = sim::sorted::SortedMap::new();
+    let mut slow = Vec::new();
     let recent = cluster.traffic().since(0).filter(|message| is_recent(message, now));
     for message in recent.filter(|message| !is_answer(message.content)) {
-        let has_arrived = message.arrives_at <= now;
+        let has_arrived = now >= message.arrives_at;
         let is_entries = matches!(message.content, Content::Entries(_));
         if has_arrived && (is_entries || message.content == Content::Snapshot) {
             // These are on the replica's log by now.
@@ -377,26 +459,28 @@ pub(super) fn latest(cluster: &Cluster) -> Vec<Message> {
             slow.push(*message);
             continue;
         }
-        let kept = latest.entry(edge(message)).or_insert(*message);
-        if importance(kept.content) <= importance(message.content) {
-            *kept = *message;
+        let best = by_edge.entry(edge(message)).or_insert(*message);
+        if importance(message.content) >= importance(best.content) {
+            *best = *message;
         }
     }
-    latest.into_values().chain(slow).collect()
+    by_edge.into_values().chain(slow).collect()
 }
 
-/// The dots of a still picture. Only a close view has room for them.
+/// The dots of a picture without animation. Only a close-up has room for them.
 pub(super) fn still(messages: &[Message], now: Millis, panel: &Panel, layers: Layers) -> Vec<Dot> {
     let mut dots: Vec<Dot> = Vec::new();
     for message in messages {
         let Some(route @ Route::Arc(..)) = route(message, panel, layers) else { continue };
         if dots.iter().filter(|dot| dot.route == route).count() < LONGEST_EXCHANGE {
             let is_slow = is_slow(message) && now < message.arrives_at;
-            // A dot at either end of its arc would cover a replica.
-            let progress =
-                if is_slow { 0.25 + 0.55 * simulated_progress(message, now) } else { 0.5 };
-            let (id, content) = (dots.len() as u64, message.content);
-            dots.push(Dot { id, route, content, progress, is_slow, leg: None });
+            let progress = if is_slow {
+                STILL_PROGRESS_START + STILL_PROGRESS_SPAN * simulated_progress(message, now)
+            } else {
+                0.5
+            };
+            let id = dots.len() as u64;
+            dots.push(Dot { id, route, content: message.content, progress, is_slow, leg: None });
         }
     }
     dots

@@ -1,9 +1,13 @@
-//! A scene selects the one thing that a picture shows: a subject, a distance and some layers.
+//! A [`Scene`] selects what a picture shows: a subject, a zoom level and optional layers, such as
+//! messages or disks. A *close-up* is a scene that is zoomed in on one Region.
 //!
 //! In a story, a lesson or the tour, a step's `look` line gives the scene. In free play,
-//! [`Scene::following`] derives it from the clusters. The visitor's [`Choice`] overrides both.
+//! [`Scene::for_free_play`] derives it from the clusters. The user's [`SceneOverrides`] apply to
+//! both. `value.rs` chooses the number by which clusters are compared side by side.
 
 mod value;
+
+use std::cmp::Reverse;
 
 pub use commands::look::{Layer, Layers, Measure, Subject};
 use sim::{RegionId, StoreId};
@@ -13,28 +17,28 @@ use crate::picture::{Condition, condition};
 use crate::state::cluster_view::{RegionRow, Space, differing_rows};
 pub use value::{Amount, Grade, Value, differing_measure};
 
-/// With more Regions than this, the rows are groups, and do not tell a store's load.
+/// With more Regions than this, a row stands for a group, so rows no longer show a store's load.
 const MANY_REGIONS: usize = 60;
 
 /// The selection that a picture draws. The default is the whole cluster with its messages.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scene {
-    /// The part of the cluster that stands in front.
+    /// The part of the cluster that is emphasized.
     pub subject: Subject,
     /// The stores that the scene is about. Without any, all stores count alike.
     pub stores: Vec<StoreId>,
     pub distance: Distance,
-    /// The instruments that are added.
+    /// The optional parts of the picture that are shown.
     pub layers: Layers,
-    /// The large value of a contrast. Without one, it is the first in which the clusters differ.
+    /// The measure shown above each compared cluster. By default, the first in which they differ.
     pub measure: Option<Measure>,
-    /// Whether an author has chosen it. It then leaves out more of what it is not about.
+    /// Whether a scenario's author chose the scene. It then hides more that is not its subject.
     pub is_staged: bool,
-    /// Whether the Regions that are left out are counted. The tour speaks of one Region alone.
+    /// Whether a count of the hidden Regions is shown. The tour is about one Region alone.
     pub counts_rest: bool,
 }
 
-/// How close the viewer stands.
+/// Whether a picture shows one Region or the whole cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Distance {
     /// One Region fills the stores' cards, and PD lists its members.
@@ -50,15 +54,15 @@ impl Default for Scene {
 }
 
 impl Scene {
-    /// All stores from a distance, with the layers that belong to it.
-    pub fn at(distance: Distance) -> Scene {
+    /// A scene of all stores at a zoom level, with that level's default layers.
+    pub fn at(zoom: Distance) -> Scene {
         let layers = Layers::default()
             .with(Layer::Messages, true)
-            .with(Layer::Logs, distance != Distance::Cluster);
+            .with(Layer::Logs, zoom != Distance::Cluster);
         Scene {
             subject: Subject::default(),
             stores: Vec::new(),
-            distance,
+            distance: zoom,
             layers,
             measure: None,
             is_staged: false,
@@ -66,30 +70,32 @@ impl Scene {
         }
     }
 
-    /// The scene of free play: an instrument appears while it explains a fault. A close view moves
-    /// on to another Region only if that one is worse off.
-    pub fn following(views: &[&ClusterView], distance: Distance) -> Scene {
-        let distance = match distance {
+    /// The scene of free play, in which a layer appears while it explains a fault. A close-up moves
+    /// on to another Region only if that one is in a worse state.
+    pub fn following(views: &[&ClusterView], zoom: Distance) -> Scene {
+        let zoom = match zoom {
             Distance::Region(shown) => {
                 worst_region(views, Some(shown)).map_or(Distance::Cluster, Distance::Region)
             }
             Distance::Cluster => Distance::Cluster,
         };
+
         let has_failing_lookup = views.iter().any(|view| view.matrix.failing_lookup().is_some());
-        let mut lanes = views.iter().flat_map(|view| view.matrix.lanes.iter());
-        let has_full_disk = lanes.any(|lane| lane.space != Space::Enough && !lane.is_stopped());
+        let mut stores = views.iter().flat_map(|view| view.matrix.lanes.iter());
+        let has_full_disk = stores.any(|store| store.space != Space::Enough && !store.is_stopped());
         let has_groups = views.iter().any(|view| view.matrix.rows.len() > MANY_REGIONS);
-        let mut scene = Scene::at(distance);
+
+        let mut scene = Scene::at(zoom);
         scene.layers = scene
             .layers
             .with(Layer::Caches, has_failing_lookup)
             .with(Layer::Disks, has_full_disk)
             .with(Layer::Components, views.iter().any(|view| view.pd.is_troubled()))
-            .with(Layer::Counts, has_groups && distance == Distance::Cluster);
+            .with(Layer::Counts, has_groups && zoom == Distance::Cluster);
         scene
     }
 
-    /// The Region that is seen from close by.
+    /// The Region of a close-up.
     pub fn region(&self) -> Option<RegionId> {
         match self.distance {
             Distance::Region(region) => Some(region),
@@ -102,7 +108,7 @@ impl Scene {
         self.subject == Subject::States && self.region().is_some()
     }
 
-    /// Whether a Region is the one of a close view, or else belongs to the scene's tables.
+    /// Whether the scene includes a Region: that of a close-up, or else one of the scene's tables.
     pub fn is_about(&self, row: &RegionRow) -> bool {
         match self.region() {
             Some(region) => row.region == region,
@@ -124,10 +130,10 @@ impl Scene {
     }
 }
 
-/// The distance and layers that the visitor has chosen. They hold from scene to scene.
+/// The zoom level and layers that the user has chosen. They persist from scene to scene.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Choice {
-    /// The chosen distance; `None` leaves it to the scene.
+    /// `None` leaves the zoom level to the scene.
     pub distance: Option<Distance>,
     shown: Layers,
     hidden: Layers,
@@ -140,26 +146,32 @@ impl Choice {
         self.hidden = self.hidden.with(layer, !is_on);
     }
 
-    /// Leaves a layer to the scenes again.
+    /// Lets each scene decide again whether a layer is shown.
     pub fn release_layer(&mut self, layer: Layer) {
         self.shown = self.shown.with(layer, false);
         self.hidden = self.hidden.with(layer, false);
     }
 
-    /// A scene as the visitor wants to see it.
+    /// Returns the scene with the user's zoom level and layers.
     pub fn applied_to(self, mut scene: Scene) -> Scene {
-        if let Some(distance) = self.distance.filter(|distance| *distance != scene.distance) {
-            scene.distance = distance;
-            scene.layers = scene.layers.with(Layer::Logs, distance != Distance::Cluster);
-            if distance == Distance::Cluster {
-                // The whole cluster includes the tables that the step leaves out.
-                (scene.subject, scene.stores) = (Subject::default(), Vec::new());
-                (scene.is_staged, scene.counts_rest) = (false, true);
+        if let Some(zoom) = self.distance
+            && zoom != scene.distance
+        {
+            scene.distance = zoom;
+            scene.layers = scene.layers.with(Layer::Logs, zoom != Distance::Cluster);
+            if zoom == Distance::Cluster {
+                // Zooming out also shows the tables and stores that the author left out.
+                scene.subject = Subject::default();
+                scene.stores = Vec::new();
+                scene.is_staged = false;
+                scene.counts_rest = true;
             } else if scene.subject == Subject::Lookups {
+                // A scene about lookups has no close-up, so only its address caches remain.
                 scene.subject = Subject::default();
                 scene.layers = scene.layers.with(Layer::Caches, true);
             }
         }
+
         for layer in Layer::ALL {
             let is_on = self.shown.has(layer) || scene.layers.has(layer) && !self.hidden.has(layer);
             scene.layers = scene.layers.with(layer, is_on);
@@ -168,24 +180,25 @@ impl Choice {
     }
 }
 
-/// The Region that most deserves a close view: one without writes, then another broken one, then
-/// one in which the clusters differ, then one at risk. Among equals, `preferred` wins, and then one
-/// with rows of a table.
+/// The Region that most deserves a close-up: one that accepts no writes, then another broken one,
+/// then one in which the clusters differ, then one at risk. Among equals, `preferred` wins, then
+/// one with table data, then the lowest ID.
 pub fn worst_region(views: &[&ClusterView], preferred: Option<RegionId>) -> Option<RegionId> {
     let first = views.first()?;
     let differing = views.get(1).map(|other| differing_rows(&first.matrix, &other.matrix));
-    let claim = |view: &ClusterView, row: &RegionRow| {
-        let condition = condition(row, &view.matrix);
+    let priority = |view: &ClusterView, row: &RegionRow| {
+        let health = condition(row, &view.matrix);
         (
             !view.matrix.accepts_writes(row),
-            condition == Condition::Broken,
+            health == Condition::Broken,
             differing.as_ref().is_some_and(|differing| differing.contains(&row.region)),
-            condition,
+            health,
             Some(row.region) == preferred,
             row.table.is_some() && !row.is_index,
-            std::cmp::Reverse(row.region),
+            Reverse(row.region),
         )
     };
-    let claims = views.iter().flat_map(|view| view.matrix.rows.iter().map(|row| claim(view, row)));
-    claims.max().map(|(.., region)| region.0)
+    let priorities =
+        views.iter().flat_map(|view| view.matrix.rows.iter().map(|row| priority(view, row)));
+    priorities.max().map(|(.., Reverse(region))| region)
 }

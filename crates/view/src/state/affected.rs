@@ -1,5 +1,5 @@
-//! What has become of the tables, which is what an operator is asked after a failure: which have
-//! lost writes, which have regions that were created empty, and which wait for TiFlash.
+//! The effect of a failure on the tables: which have lost writes, which have Regions that unsafe
+//! recovery created empty, and which wait for TiFlash. Operators are asked this after an incident.
 
 use serde::Serialize;
 use sim::Cluster;
@@ -8,7 +8,7 @@ use text::text;
 
 use crate::Lang;
 
-/// A table with which something is wrong.
+/// A table that has lost data, or waits for its TiFlash replica.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct AffectedTable {
     /// `db.name`.
@@ -17,12 +17,12 @@ pub struct AffectedTable {
     pub lost_writes: u64,
     /// Regions that unsafe recovery has created empty, since no replica of them was left.
     pub empty_regions: usize,
-    /// Whether it should have a TiFlash replica, and has none that a query can count on.
+    /// Whether it should have a TiFlash replica, but has none that queries can use.
     pub waits_for_tiflash: bool,
 }
 
 impl AffectedTable {
-    /// All of them, by ascending table id.
+    /// The affected tables of a cluster, by ascending table ID.
     pub fn all(cluster: &Cluster) -> Vec<AffectedTable> {
         let stats = cluster.client_stats();
         let affected = |table: &Table| {
@@ -41,22 +41,28 @@ impl AffectedTable {
     }
 }
 
-/// Each kind of harm with the tables that have it, the worst first. It names so many at `most`.
-pub fn harms(tables: &[AffectedTable], most: usize, lang: Lang) -> Vec<(&'static str, String)> {
-    let list = |name: &dyn Fn(&AffectedTable) -> Option<String>| {
-        let names: Vec<String> = tables.iter().filter_map(name).collect();
-        let more = names.len().saturating_sub(most);
-        match (names.is_empty(), more) {
-            (true, _) => None,
-            (false, 0) => Some(names.join(", ")),
-            (false, more) => {
-                Some(text!(lang, "affected-more", tables = names[..most].join(", "), more))
-            }
+/// A label and a list of table names for each kind of harm that occurs, the worst first. A list
+/// names at most `max_names` tables, and counts the others.
+pub fn harms(
+    tables: &[AffectedTable],
+    max_names: usize,
+    lang: Lang,
+) -> Vec<(&'static str, String)> {
+    let list = |name_if_harmed: &dyn Fn(&AffectedTable) -> Option<String>| {
+        let names: Vec<String> = tables.iter().filter_map(name_if_harmed).collect();
+        let more = names.len().saturating_sub(max_names);
+        if names.is_empty() {
+            None
+        } else if more == 0 {
+            Some(names.join(", "))
+        } else {
+            Some(text!(lang, "affected-more", tables = names[..max_names].join(", "), more))
         }
     };
-    let counted = |name: &str, count: u64| (0 < count).then(|| format!("{name} ({count})"));
-    let lost = list(&|table| counted(&table.name, table.lost_writes));
-    let empty = list(&|table| counted(&table.name, table.empty_regions as u64));
+    let with_count = |name: &str, count: u64| (count > 0).then(|| format!("{name} ({count})"));
+
+    let lost = list(&|table| with_count(&table.name, table.lost_writes));
+    let empty = list(&|table| with_count(&table.name, table.empty_regions as u64));
     let waiting = list(&|table| table.waits_for_tiflash.then(|| table.name.clone()));
     let harms = [
         lost.map(|tables| (lang.text("affected-lost-writes"), tables)),

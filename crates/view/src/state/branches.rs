@@ -1,4 +1,5 @@
-//! What two branches of a run differ in at their ends, in one sentence a world.
+//! Describes how the outcomes of two branches of a run differ. A branch is an alternative history
+//! of the run: `here` is the end of the current branch, and `there` is the end of the other one.
 
 use text::text;
 
@@ -6,25 +7,29 @@ use crate::Lang;
 use crate::state::cluster_view::{ClusterView, TableRow};
 use crate::state::timeline::Frame;
 
-/// How each world of `there` differs from the same world `here`, in what users would feel.
+/// One sentence for each cluster, on the differences that the database's users would notice.
 pub fn differences(there: &Frame, here: &Frame, lang: Lang) -> Vec<String> {
     there.worlds.iter().zip(&here.worlds).map(|(a, b)| difference(a, b, lang)).collect()
 }
 
+/// Lists the TiFlash replicas that only one branch has available, and the totals that differ.
 fn difference(there: &ClusterView, here: &ClusterView, lang: Lang) -> String {
     let mut parts = Vec::new();
-    let (sick, well) = (unavailable(there), unavailable(here));
-    let only = |these: &[&str], those: &[&str]| -> Vec<String> {
-        these.iter().filter(|name| !those.contains(name)).map(|name| name.to_string()).collect()
+
+    let missing_there = unavailable(there);
+    let missing_here = unavailable(here);
+    let subtract = |names: &[&str], others: &[&str]| -> Vec<String> {
+        names.iter().filter(|name| !others.contains(name)).map(|name| name.to_string()).collect()
     };
-    let worse = only(&sick, &well);
+    let worse = subtract(&missing_there, &missing_here);
     if !worse.is_empty() {
         parts.push(text!(lang, "branch-replicas-missing", tables = worse.join(", ")));
     }
-    let better = only(&well, &sick);
+    let better = subtract(&missing_here, &missing_there);
     if !better.is_empty() {
         parts.push(text!(lang, "branch-replicas-available", tables = better.join(", ")));
     }
+
     let (a, b) = (&there.headline, &here.headline);
     let numbers = [
         (a.leaderless as u64, b.leaderless as u64, "count-leaderless"),
@@ -33,11 +38,12 @@ fn difference(there: &ClusterView, here: &ClusterView, lang: Lang) -> String {
         (a.refused, b.refused, "count-failed-writes"),
         (a.lost, b.lost, "count-lost"),
     ];
-    for (there, here, what) in numbers {
+    for (there, here, label_key) in numbers {
         if there != here {
-            parts.push(text!(lang, "branch-count", what = lang.text(what), there, here));
+            parts.push(text!(lang, "branch-count", what = lang.text(label_key), there, here));
         }
     }
+
     if parts.is_empty() {
         return lang.text("branch-no-difference").to_owned();
     }

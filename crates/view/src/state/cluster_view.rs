@@ -1,9 +1,12 @@
-//! What one world looks like at one moment: plain data that the page draws and the recorder keeps.
+//! One cluster at one moment, as plain data that the page draws and the timeline records.
 //!
-//! Parts that rarely change sit behind `Rc`, and a new view takes them over from the one before
-//! where nothing changed: so ten recorded minutes fit into memory, and to compare two views is
-//! mostly to compare pointers. Moments are kept as such (`resolved_at`), never as ages: an age
-//! would make every part differ from moment to moment.
+//! Parts that rarely change are behind an `Rc`, and a new view shares them with the previous view
+//! if they are unchanged. So ten recorded minutes fit into memory, and comparing two views mostly
+//! compares pointers. Times are stored as instants, never as ages: an age would change every part
+//! in every view.
+//!
+//! A *member* is a peer in its Region's configuration. A *lookup* is a store's request to PD for
+//! the address of another store, which TiKV calls a resolve.
 
 use sim::sorted::{SortedMap, SortedSet};
 use std::collections::BTreeMap;
@@ -25,36 +28,35 @@ use crate::state::requests::RequestCounts;
 use crate::state::links::FaultyLink;
 use crate::state::marks::{States, StoreMark};
 
-/// One world at one moment.
+/// One cluster at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClusterView {
     pub at: Millis,
-    /// The digest of all that has happened.
+    /// A digest of everything that has happened so far.
     pub fingerprint: u64,
-    /// How many events had happened; the log and the sentences are theirs.
+    /// The number of events so far. The log and the narration at this moment cover only those.
     pub events: usize,
     pub log_lines: u64,
     /// The tables that have lost something, or wait for TiFlash.
     pub affected: Rc<[AffectedTable]>,
-    /// What the rules of the diagnosis find.
+    /// The result of the health rules.
     pub findings: Rc<Findings>,
-    /// How the world is doing, in numbers.
     pub headline: Headline,
     /// The outcomes of clients' requests so far.
     pub requests: RequestCounts,
-    /// Stores as lanes, regions as rows.
+    /// The stores, the Regions and their peers.
     pub matrix: Rc<Matrix>,
     /// PD's recovery, operators and unsolved repairs.
     pub pd: Rc<PdPanel>,
-    /// What each running store knows of the addresses of others, by ascending store id.
+    /// The address cache and connections of each running store, by ascending store ID.
     pub resolvers: Rc<[Rc<ResolverPanel>]>,
     /// `information_schema.tiflash_replica`, and the tables without a replica.
     pub tables: Rc<[TableRow]>,
-    /// Invariants that do not hold: defects of this program.
+    /// Violated invariants. Each is a defect of this program.
     pub broken: Rc<[String]>,
 }
 
-/// What users would feel, counted.
+/// Counts of the problems that the database's users would notice.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Headline {
     /// Tables with a TiFlash replica that is not available: AVAILABLE 0 or PROGRESS below 1.
@@ -63,30 +65,31 @@ pub struct Headline {
     pub tables: usize,
     /// Resolve attempts that gave no address, since the beginning.
     pub failed_resolves: u64,
-    /// Resolve loops that still run although no region of the asker has a member there.
+    /// Resolve loops that still run although no Region of the store has a member on the target.
     pub orphaned_resolve_loops: usize,
     /// Members that will never answer.
     pub dead_peers: usize,
     /// Regions that no peer leads.
     pub leaderless: usize,
-    /// Tries of writes that came to nothing, since the beginning.
+    /// Write attempts that failed, since the beginning.
     pub refused: u64,
+    /// Acknowledged writes that were lost.
     pub lost: u64,
 }
 
-/// Stores as lanes grouped by zone, regions as rows, peers where they cross.
+/// The peers of a cluster as a table, with a column for each store and a row for each Region.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Matrix {
-    /// The lanes from left to right.
+    /// The stores from left to right, grouped by zone. A "store index" is an index into this list.
     pub lanes: Rc<[Lane]>,
     /// The rows from top to bottom: by table, then by key.
     pub rows: Rc<[Rc<RegionRow>]>,
-    /// Who fails to look up an address, and how often.
+    /// The failed address lookups of each pair of stores.
     pub arcs: Rc<[FailedResolves]>,
     /// The links that are cut, slow or lossy.
     pub links: Rc<[FaultyLink]>,
-    /// How full each lane's disk is. It is kept apart from the lanes, since every row is made
-    /// again when those change.
+    /// The disk usage by store index. It is not part of `stores`, because any change there
+    /// rebuilds every row.
     pub disk_percent: Rc<[u64]>,
     /// The Regions that accept no writes, each with the finding that says why.
     pub outages: Rc<SortedMap<RegionId, Code>>,
@@ -94,6 +97,7 @@ pub struct Matrix {
     pub max_replicas: u64,
 }
 
+/// The state of one store.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lane {
     pub store: StoreId,
@@ -104,11 +108,10 @@ pub struct Lane {
     pub process: Process,
     pub has_lost_disk: bool,
     pub space: Space,
-    /// Whether `fill disk` has put other files there.
+    /// Whether the command `fill disk` has put other files on its disk.
     pub has_other_files: bool,
-    /// What PD calls it.
     pub standing: Standing,
-    /// What people did to its machine and links.
+    /// The faults that were injected into its machine and links.
     pub marks: Rc<[StoreMark]>,
 }
 
@@ -121,7 +124,7 @@ impl ClusterView {
 }
 
 impl Lane {
-    /// Whether PD has given the store up, or has no record of it.
+    /// Whether the store is a Tombstone in PD, or PD has no record of it.
     pub fn is_gone(&self) -> bool {
         matches!(self.standing, Standing::Unknown | Standing::Known(StoreStatus::Tombstone))
     }
@@ -147,10 +150,10 @@ pub enum Process {
     Stopped,
 }
 
-/// A store in PD's list.
+/// A store's status in PD's list of stores.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Standing {
-    /// PD has a record and calls it so.
+    /// PD has a record with this status.
     Known(StoreStatus),
     /// PD has no record: erased, or never registered.
     Unknown,
@@ -166,16 +169,17 @@ impl Standing {
     }
 }
 
+/// The state of one Region: a row of the matrix.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RegionRow {
     pub region: RegionId,
     /// The table its first key belongs to.
     pub table: Option<Rc<str>>,
-    /// That table.
+    /// The ID of that table.
     pub table_id: Option<TableId>,
     /// The table's position among all tables, for its colour.
     pub hue: usize,
-    /// Which of the table's regions it is, from 0.
+    /// Its position among the table's Regions, from 0.
     pub part: usize,
     /// Whether it has only indexes of the table. These have no TiFlash replica: TiDB's placement
     /// rule for one begins at the table's first row.
@@ -188,27 +192,25 @@ pub struct RegionRow {
     pub leader: Option<StoreId>,
     /// The store of the leader as PD knows it.
     pub pd_leader: Option<StoreId>,
-    /// One cell a lane.
+    /// One cell for each store, by store index.
     pub cells: Rc<[Cell]>,
-    /// The places of the cells that are not empty: a few, however many stores there are.
+    /// The indexes of the cells that are not empty. There are few, even with many stores.
     pub occupied: Rc<[usize]>,
-    /// Whether TiDB misses a TiFlash replica of it.
+    /// Whether TiDB counts it as lacking a TiFlash replica.
     pub short: bool,
     /// How many members will never answer.
     pub dead: usize,
     pub merging_into: Option<RegionId>,
-    /// All that may be said of it.
     pub states: States,
 }
 
-/// Where a region and a store cross: what each party believes is there, and how to draw it.
+/// One Region on one store, according to the Region's configuration, PD and the store's disk.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Cell {
     /// The member, as the leader's (else the most advanced peer's) configuration has it.
     pub member: Option<Peer>,
     /// The member, as PD's region cache has it.
     pub pd: Option<PdBelief>,
-    /// What the store's disk holds.
     pub disk: Disk,
     pub shape: Shape,
     pub condition: Condition,
@@ -226,23 +228,23 @@ impl Cell {
     }
 
     /// Whether the member's process runs and has the peer, whatever PD knows of its store.
-    pub fn runs_on(&self, lane: &Lane) -> bool {
-        !lane.is_stopped() && self.condition != Condition::Missing && !self.is_destroyed()
+    pub fn runs_on(&self, store: &Lane) -> bool {
+        !store.is_stopped() && self.condition != Condition::Missing && !self.is_destroyed()
     }
 }
 
-/// What PD's region cache says of a member.
+/// A member as PD's Region cache has it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PdBelief {
     pub id: PeerId,
     pub role: PeerRole,
-    /// Whether the leader has not heard of it for ten minutes.
+    /// Whether the leader has not heard from it for ten minutes.
     pub down: bool,
     /// Whether its log is behind the leader's first entry.
     pub pending: bool,
 }
 
-/// What a store's disk holds of a region.
+/// The state of a Region's peer on a store's disk.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Disk {
     #[default]
@@ -252,38 +254,39 @@ pub enum Disk {
     /// A peer that has received nothing yet.
     Uninitialised(PeerId),
     Tombstone(PeerId),
-    /// A peer, on a stopped store; its id is not to be read.
+    /// A peer on a stopped store. Its ID is not read.
     Unread,
 }
 
+/// The role that a store has in a Region.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Shape {
-    /// No peer and no memory of one.
+    /// The store has neither a peer nor a tombstone.
     #[default]
     Empty,
     Leader,
-    /// A leader without a quorum, by order of unsafe recovery.
+    /// A leader without a quorum, forced by unsafe recovery.
     ForceLeader,
     Voter,
     Learner,
     /// A voter of the incoming half of a joint configuration.
     Incoming,
-    /// A voter of the outgoing half, to be a learner.
+    /// A voter of the outgoing half, which becomes a learner.
     Demoting,
-    /// A peer that is no member.
+    /// A peer that is not a member.
     Stray,
     /// Only the id of a destroyed peer is left.
     Tombstone,
 }
 
+/// The health of a member.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Condition {
-    /// As it should be.
     #[default]
     Well,
-    /// Only a snapshot can help it.
+    /// It can only catch up through a snapshot.
     Pending,
-    /// Its leader has not heard of it for ten minutes.
+    /// Its leader has not heard from it for ten minutes.
     Down,
     /// It has received nothing yet.
     Uninitialised,
@@ -310,7 +313,7 @@ impl Condition {
     }
 }
 
-/// One store's vain questions for another's address.
+/// The failed lookups by the store `from` of the address of the store `to`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FailedResolves {
     pub from: StoreId,
@@ -324,27 +327,28 @@ pub struct FailedResolves {
     pub state: AskState,
 }
 
-/// Whether a store still asks for an address it did not get.
+/// Whether a store still retries a failed lookup.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AskState {
-    /// It asks again every 5 s.
+    /// It retries every 5 s.
     Asking,
-    /// It has given up until restart.
+    /// It has given up until it restarts.
     Blacklisted,
-    /// It has stopped asking for another reason: the store restarted, or an address came.
+    /// The retries have ended for another reason: the store restarted, or it got the address.
     Over,
 }
 
+/// The state of PD.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PdPanel {
     pub is_serving: bool,
     /// Whether TiDB gets timestamps, without which no client reads or writes.
     pub gives_timestamps: bool,
-    /// Its own members, by ascending ID.
+    /// The PD servers, by ascending ID.
     pub members: Rc<[PdMember]>,
     pub recovery: Recovery,
     pub operators: Rc<[OperatorView]>,
-    /// Regions that do not fit their rules, and for which PD finds nothing it may do.
+    /// Regions that violate their placement rules, and for which PD can create no operator.
     pub blocked: Rc<[BlockedRepair]>,
 }
 
@@ -373,7 +377,7 @@ pub struct PdMember {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MemberRole {
-    /// It answers for PD.
+    /// It serves PD's requests.
     Leader,
     /// It runs, and another one leads.
     Follower,
@@ -387,7 +391,7 @@ pub enum MemberRole {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Recovery {
     pub stage: RecoveryStage,
-    /// When it was entered.
+    /// When the stage began.
     pub since: Millis,
     /// All stages of this recovery, in order.
     pub stages: Rc<[RecoveryStage]>,
@@ -405,14 +409,13 @@ pub struct StoreProgress {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OperatorView {
     pub region: RegionId,
-    /// PD's description.
     pub name: OperatorName,
     /// Its steps in PD's words.
     pub steps: Rc<[String]>,
     pub since: Millis,
 }
 
-/// A repair that PD does not find.
+/// A Region that needs a repair, for which PD can create no operator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BlockedRepair {
     pub region: RegionId,
@@ -423,15 +426,15 @@ pub struct BlockedRepair {
     pub has_new_store: bool,
 }
 
-/// What one running store knows of the addresses of others.
+/// The address cache and the connections of one running store.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ResolverPanel {
     pub store: StoreId,
-    /// One line a store it has dealt with.
+    /// One entry for each store that it has cached, connected to or blacklisted.
     pub lines: Rc<[ResolverLine]>,
 }
 
-/// What one store knows of another's address, and how its connection is.
+/// One store's cached address of another store, and its connection to that store.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ResolverLine {
     pub target: StoreId,
@@ -445,7 +448,7 @@ pub struct ResolverLine {
 pub enum Link {
     /// None was needed yet.
     Idle,
-    /// Asking for the address.
+    /// It is asking PD for the address.
     Resolving,
     /// Waiting to try again.
     BackingOff {
@@ -458,83 +461,87 @@ pub enum Link {
     Connecting,
     /// Messages flow.
     Established,
-    /// Never to be dialled again until restart.
+    /// The store does not connect again until it restarts.
     Blacklisted,
 }
 
+/// A table, with its row of `information_schema.tiflash_replica`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TableRow {
     pub id: TableId,
     /// `db.name`.
     pub name: Rc<str>,
     pub replica_count: u64,
-    /// The count that a change which is held back asks for.
+    /// The replica count of a change that is held back.
     pub held: Option<u64>,
     pub available: bool,
     /// PROGRESS in 1/10000.
     pub progress_bp: u64,
-    /// Regions short of a replica.
+    /// The number of Regions that lack a TiFlash replica.
     pub missing: usize,
 }
 
 impl TableRow {
-    /// Whether anybody wants a TiFlash replica, now or once a change is no longer held back.
+    /// Whether the table should have a TiFlash replica, now or after a held change.
     pub fn is_wanted(&self) -> bool {
         0 < self.replica_count || self.held.is_some()
     }
 
-    /// Whether a query can count on the replica: AVAILABLE 1 and PROGRESS 1.
+    /// Whether queries can use the TiFlash replica: AVAILABLE 1 and PROGRESS 1.
     pub fn is_ready(&self) -> bool {
         self.available && self.progress_bp >= 10_000 && self.held.is_none()
     }
 }
 
 impl Matrix {
-    pub fn lane(&self, store: StoreId) -> Option<&Lane> {
-        self.lanes.iter().find(|lane| lane.store == store)
+    pub fn lane(&self, id: StoreId) -> Option<&Lane> {
+        self.lanes.iter().find(|store| store.store == id)
     }
 
+    /// The cells of a Region's members, each with its store.
     pub fn members<'a>(&'a self, row: &'a RegionRow) -> impl Iterator<Item = (&'a Cell, &'a Lane)> {
-        let places = row.occupied.iter().map(|at| (&row.cells[*at], &self.lanes[*at]));
-        places.filter(|(cell, _)| cell.member.is_some())
+        let cells = row.occupied.iter().map(|&index| (&row.cells[index], &self.lanes[index]));
+        cells.filter(|(cell, _)| cell.member.is_some())
     }
 
     pub fn row(&self, region: RegionId) -> Option<&Rc<RegionRow>> {
         self.rows.iter().find(|row| row.region == region)
     }
 
-    pub fn has_member(&self, region: RegionId, store: StoreId) -> bool {
-        self.row(region).is_some_and(|row| self.members(row).any(|(_, lane)| lane.store == store))
+    pub fn has_member(&self, region: RegionId, id: StoreId) -> bool {
+        self.row(region).is_some_and(|row| self.members(row).any(|(_, store)| store.store == id))
     }
 
-    /// The lookups that are a fault: those that repeat, and those given up for a store that is Up.
+    /// The failed lookups that are still a fault: those that are being retried, and those that
+    /// blacklisted a store which is Up.
     pub fn failing_lookups(&self) -> impl Iterator<Item = &FailedResolves> {
-        self.arcs.iter().filter(|arc| match arc.state {
+        self.arcs.iter().filter(|lookup| match lookup.state {
             AskState::Asking => true,
-            AskState::Blacklisted => self.lane(arc.to).is_some_and(Lane::is_up),
+            AskState::Blacklisted => self.lane(lookup.to).is_some_and(Lane::is_up),
             AskState::Over => false,
         })
     }
 
-    /// The failing lookup that picture and narrator speak of: the first store's last one.
+    /// The failing lookup that the picture and the narrator show: that of the lowest store ID, for
+    /// the highest target ID.
     pub fn failing_lookup(&self) -> Option<&FailedResolves> {
-        self.failing_lookups().max_by_key(|arc| (std::cmp::Reverse(arc.from), arc.to))
+        self.failing_lookups().max_by_key(|lookup| (std::cmp::Reverse(lookup.from), lookup.to))
     }
 
-    /// The zones from left to right, each with its number of lanes.
+    /// The zones from left to right, each with its number of stores.
     pub fn zones(&self) -> Vec<(&str, usize)> {
         let mut zones: Vec<(&str, usize)> = Vec::new();
-        for lane in self.lanes.iter() {
+        for store in self.lanes.iter() {
             match zones.last_mut() {
-                Some((name, lanes)) if *name == lane.zone => *lanes += 1,
-                Some(_) | None => zones.push((&lane.zone, 1)),
+                Some((name, count)) if *name == store.zone => *count += 1,
+                Some(_) | None => zones.push((&store.zone, 1)),
             }
         }
         zones
     }
 }
 
-/// The rows of two worlds in which something to be seen differs.
+/// The Regions of cluster `a` that look different in cluster `b`, or do not exist there.
 pub fn differing_rows(a: &Matrix, b: &Matrix) -> SortedSet<RegionId> {
     let others = BTreeMap::from_iter(b.rows.iter().map(|row| (row.region, row)));
     let is_same =
@@ -542,16 +549,16 @@ pub fn differing_rows(a: &Matrix, b: &Matrix) -> SortedSet<RegionId> {
     a.rows.iter().filter(|row| !is_same(row)).map(|row| row.region).collect()
 }
 
-/// Whether two rows have the same members in the same condition; who leads may differ.
+/// Whether two rows have the same members in the same condition. Their leaders may differ.
 fn look_alike(a: &Rc<RegionRow>, b: &Rc<RegionRow>) -> bool {
     if Rc::ptr_eq(a, b) {
         return true;
     }
-    let looks = |cell: &Cell| (cell.member.map(|peer| peer.role), cell.condition.is_dead());
+    let appearance = |cell: &Cell| (cell.member.map(|peer| peer.role), cell.condition.is_dead());
     a.short == b.short
         && a.cells.len() == b.cells.len()
         && a.occupied
             .iter()
             .chain(&*b.occupied)
-            .all(|at| looks(&a.cells[*at]) == looks(&b.cells[*at]))
+            .all(|index| appearance(&a.cells[*index]) == appearance(&b.cells[*index]))
 }

@@ -1,13 +1,13 @@
-//! What users can select, inspect and act upon.
+//! References to the parts of a cluster that users can select, inspect and act upon.
 
 use sim::{RegionId, StoreId, TableId};
 
-/// A part of the cluster, the same in every world.
+/// A part of the cluster. One reference applies to all compared clusters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum EntityRef {
     Region(RegionId),
     Store(StoreId),
-    /// Where a region and a store cross, whether or not a peer is there.
+    /// A Region on a store, whether or not a peer is there.
     Peer(RegionId, StoreId),
     Table(TableId),
     Pd,

@@ -8,10 +8,11 @@ use sim::{RegionId, StoreId, TableId};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Findings {
     pub health: Health,
-    /// The findings that are more than notes, the most important first.
+    /// The findings that are more severe than a note, the most important first.
     pub faults: Vec<FindingRow>,
 }
 
+/// A finding without its list of Regions.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FindingRow {
     pub code: Code,
@@ -24,9 +25,12 @@ pub struct FindingRow {
 }
 
 impl Findings {
+    /// Drops the notes, and keeps only the first Region and the Region count of each finding.
     pub(crate) fn of(diagnosis: Diagnosis) -> Findings {
-        let faults =
-            diagnosis.findings.into_iter().filter(|it| it.code.severity() > Severity::Note);
+        let faults = diagnosis
+            .findings
+            .into_iter()
+            .filter(|finding| finding.code.severity() > Severity::Note);
         let rows = faults.map(|finding| FindingRow {
             code: finding.code,
             region: finding.regions.first().copied(),
@@ -45,11 +49,15 @@ impl Findings {
 
 /// The Regions that accept no writes, each with the code that says why.
 pub(crate) fn outages(diagnosis: &Diagnosis) -> SortedMap<RegionId, Code> {
-    let findings =
-        diagnosis.findings.iter().filter(|it| it.code.severity() == Severity::Unavailable);
-    let mut all =
-        Vec::from_iter(findings.flat_map(|it| it.regions.iter().map(|id| (*id, it.code))));
-    all.order();
-    all.dedup_by_key(|(region, _)| *region);
-    all.into_iter().collect()
+    let mut outages = Vec::new();
+    for finding in &diagnosis.findings {
+        if finding.code.severity() == Severity::Unavailable {
+            outages.extend(finding.regions.iter().map(|region| (*region, finding.code)));
+        }
+    }
+
+    // Codes sort by importance, so each Region keeps its most important one.
+    outages.order();
+    outages.dedup_by_key(|(region, _)| *region);
+    outages.into_iter().collect()
 }

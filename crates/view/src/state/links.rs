@@ -15,7 +15,7 @@ pub struct FaultyLink {
     pub fault: LinkFault,
 }
 
-/// What is wrong with a link, the worst first.
+/// The fault of a link, the worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum LinkFault {
     /// No message passes.
@@ -29,7 +29,7 @@ pub enum LinkFault {
 impl FaultyLink {
     /// The links that these faults affect, sorted by their ends.
     pub(crate) fn all(faults: &[Fault]) -> Vec<FaultyLink> {
-        let mut all = Vec::new();
+        let mut faulty = Vec::new();
         for fault in faults {
             let (links, fault) = match fault {
                 Fault::Cut(links) => (links, LinkFault::Cut),
@@ -45,12 +45,15 @@ impl FaultyLink {
                 }
             };
             for from in &links.from {
-                all.extend(links.to.iter().map(|to| FaultyLink { ends: ends(*from, *to), fault }));
+                faulty
+                    .extend(links.to.iter().map(|to| FaultyLink { ends: ends(*from, *to), fault }));
             }
         }
-        all.order();
-        all.dedup_by_key(|link| link.ends);
-        all
+
+        // The worst fault of a link sorts first, and is the one that stays.
+        faulty.order();
+        faulty.dedup_by_key(|link| link.ends);
+        faulty
     }
 }
 
@@ -61,8 +64,8 @@ fn ends(a: Node, b: Node) -> (Node, Node) {
 impl Matrix {
     /// The worst fault between two nodes.
     pub fn link(&self, a: impl Into<Node>, b: impl Into<Node>) -> Option<LinkFault> {
-        let at = self.links.binary_search_by_key(&ends(a.into(), b.into()), |link| link.ends);
-        at.ok().map(|at| self.links[at].fault)
+        let index = self.links.binary_search_by_key(&ends(a.into(), b.into()), |link| link.ends);
+        index.ok().map(|index| self.links[index].fault)
     }
 
     /// Whether the Region has a leader, and the diagnosis finds nothing that keeps it from
@@ -78,10 +81,12 @@ impl Matrix {
 
     /// The faulty links that matter: those of which neither end is a stopped store.
     pub fn live_links(&self) -> impl Iterator<Item = &FaultyLink> {
-        let runs = |node| match node {
-            Node::Store(store) => self.lane(store).is_some_and(|lane| !lane.is_stopped()),
+        let is_running = |node| match node {
+            Node::Store(store) => self.lane(store).is_some_and(|store| !store.is_stopped()),
             Node::Pd => true,
         };
-        self.links.iter().filter(move |link| runs(link.ends.0) && runs(link.ends.1))
+        self.links
+            .iter()
+            .filter(move |&&FaultyLink { ends: (a, b), .. }| is_running(a) && is_running(b))
     }
 }

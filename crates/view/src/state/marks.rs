@@ -1,10 +1,10 @@
-//! What is the matter with regions and stores, in the few kinds that a mark can tell apart.
+//! The faults of stores and the flags of Regions, which badges, filters and the heatmap show.
 
 use sim::StoreId;
 use sim::fault::{Fault, Links, Node};
 use sim::sorted::Order;
 
-/// What people did to a store's machine or links, for as long as it lasts.
+/// A current fault of a store's machine or links, the worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum StoreMark {
     /// The process was started, and serves nothing until it reaches PD.
@@ -13,67 +13,69 @@ pub enum StoreMark {
     Unmounted,
     /// The process stalls.
     Paused,
-    /// No message passes on some link of it.
+    /// One of its links is cut.
     Cut,
-    /// It applies nothing.
+    /// It applies no Raft entries.
     HeldApplier,
-    /// Each write takes so many milliseconds more.
+    /// Each write takes this many milliseconds longer.
     SlowDisk(u64),
-    /// Messages on some link of it are late, lost, doubled or overtaken.
+    /// Messages on one of its links are delayed, dropped, duplicated or reordered.
     Disturbed,
-    /// Its wall clock is off by so many milliseconds.
+    /// Its wall clock is off by this many milliseconds.
     ClockOff(i64),
 }
 
 impl StoreMark {
-    /// The marks of one store, the worst first; each kind once.
+    /// The faults of one store, the worst first and without duplicates.
     pub fn of(store: StoreId, faults: &[Fault]) -> Vec<StoreMark> {
-        let mut marks: Vec<StoreMark> =
+        let mut store_faults: Vec<StoreMark> =
             faults.iter().filter_map(|fault| mark(store, fault)).collect();
-        marks.order();
-        marks.dedup();
-        marks
+        store_faults.order();
+        store_faults.dedup();
+        store_faults
     }
 }
 
+/// The effect of an injected fault on `store`; `None` if it affects other stores.
 fn mark(store: StoreId, fault: &Fault) -> Option<StoreMark> {
-    let (whose, mark) = match fault {
+    let (target, store_fault) = match fault {
         Fault::Cut(links) => return touches(links, store).then_some(StoreMark::Cut),
         Fault::Delay(links, _) | Fault::MessageFaults(links, ..) => {
             return touches(links, store).then_some(StoreMark::Disturbed);
         }
-        Fault::Stall(whose) => (whose, StoreMark::Paused),
-        Fault::HeldApplier(whose) => (whose, StoreMark::HeldApplier),
-        Fault::SlowDisk(whose, ms) => (whose, StoreMark::SlowDisk(*ms)),
-        Fault::Unmounted(whose) => (whose, StoreMark::Unmounted),
+        Fault::Stall(target) => (target, StoreMark::Paused),
+        Fault::HeldApplier(target) => (target, StoreMark::HeldApplier),
+        Fault::SlowDisk(target, ms) => (target, StoreMark::SlowDisk(*ms)),
+        Fault::Unmounted(target) => (target, StoreMark::Unmounted),
+        // A full disk shows in the store's disk space instead.
         Fault::FilledDisk(..) => return None,
-        Fault::Clock(whose, ms) => (whose, StoreMark::ClockOff(*ms)),
+        Fault::Clock(target, ms) => (target, StoreMark::ClockOff(*ms)),
     };
-    (*whose == store).then_some(mark)
+    (*target == store).then_some(store_fault)
 }
 
 fn touches(links: &Links, store: StoreId) -> bool {
     links.from.iter().chain(&links.to).any(|end| *end == Node::Store(store))
 }
 
-/// What may be said of a region; the worst first.
+/// A notable fact about a Region, the worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum State {
     /// No peer leads it.
     Leaderless,
     /// A member will never answer.
     Dead,
-    /// TiDB misses a TiFlash replica of it.
+    /// It lacks a TiFlash replica.
     Short,
-    /// A leader has not heard of a member for ten minutes.
+    /// The leader has not heard from a member for ten minutes.
     Down,
-    /// Only a snapshot can help a member.
+    /// A member can only catch up through a snapshot.
     Pending,
     /// PD's cache has other members, or another leader, than the leader's configuration.
     Misbelieved,
     /// It is being merged into another.
     Merging,
-    /// It is about to become several.
+    /// It is being split.
     Splitting,
     /// Its configuration is joint.
     Joint,
@@ -95,7 +97,7 @@ impl State {
         State::Learner,
     ];
 
-    /// Its name as people type it.
+    /// The word for it in a filter.
     pub fn name(self) -> &'static str {
         match self {
             State::Leaderless => "leaderless",
@@ -112,23 +114,24 @@ impl State {
     }
 }
 
+/// A set of Region flags, one bit each.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct States(u16);
 
 impl States {
-    /// Adds a state if `holds`.
+    /// Adds `flag` if `is_set`.
     #[must_use]
-    pub fn with(self, state: State, holds: bool) -> States {
-        States(self.0 | u16::from(holds) << state as u16)
+    pub fn with(self, flag: State, is_set: bool) -> States {
+        States(self.0 | u16::from(is_set) << flag as u16)
     }
 
-    pub fn has(self, state: State) -> bool {
-        self.0 >> state as u16 & 1 == 1
+    pub fn has(self, flag: State) -> bool {
+        self.0 >> flag as u16 & 1 == 1
     }
 
-    /// The worst; a learner is none.
+    /// The worst flag. Having a learner is not a problem, so that flag does not count.
     pub fn worst(self) -> Option<State> {
-        State::ALL.into_iter().find(|state| *state != State::Learner && self.has(*state))
+        State::ALL.into_iter().find(|flag| *flag != State::Learner && self.has(*flag))
     }
 }
 

@@ -1,4 +1,8 @@
-//! What a cluster looks like at one moment, and the record of those moments.
+//! The state of a simulated cluster as plain data, and the recording of that state over time.
+//!
+//! Start with [`cluster_view::ClusterView`], which describes one cluster at one moment.
+//! [`project::Projector`] builds it from a `Cluster`, and [`timeline::Timeline`] records the views
+//! so that the user can go back in time. The other modules define parts of a view, or summarize it.
 
 #![warn(clippy::wildcard_enum_match_arm, reason = "goals are checked against this state")]
 

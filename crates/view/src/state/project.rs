@@ -1,5 +1,5 @@
-//! From a cluster to a [`ClusterView`]. A [`Projector`] remembers the last view of its world and
-//! takes over each part that has not changed, so that equal parts are one part.
+//! Builds a [`ClusterView`] from a cluster. A [`Projector`] remembers the previous view and reuses
+//! each `Rc` whose content is unchanged, which saves memory and makes comparisons cheap.
 
 mod opening;
 mod pd;
@@ -33,30 +33,34 @@ pub struct Projector {
 }
 
 impl Projector {
-    /// What the cluster looks like now. The cluster must be the one of the earlier calls, and may
-    /// only have gone on.
+    /// The current view of the cluster. Each call must pass the same cluster, at the same or a
+    /// later time, because the projector only reads the events that are new.
     pub fn project(&mut self, cluster: &Cluster) -> ClusterView {
         self.tally.count(cluster);
-        let last = self.last.take();
-        let tables = tables(cluster, last.as_ref().map(|view| &view.tables));
-        let old = last.as_ref().map(|view| &view.matrix);
-        let matrix = rows::matrix(cluster, &tables, &self.tally, &mut self.rows, old);
-        let (matrix, findings) = judged(cluster, matrix, &tables, last.as_ref());
-        let broken: Vec<String> =
+        let previous = self.last.take();
+        let tables = tables(cluster, previous.as_ref().map(|view| &view.tables));
+        let previous_matrix = previous.as_ref().map(|view| &view.matrix);
+        let matrix = rows::matrix(cluster, &tables, &self.tally, &mut self.rows, previous_matrix);
+        let (matrix, findings) = judged(cluster, matrix, &tables, previous.as_ref());
+        let violations: Vec<String> =
             cluster.broken_invariants().iter().map(ToString::to_string).collect();
-        let headline = headline(cluster, &tables, &matrix.rows);
+        let totals = headline(cluster, &tables, &matrix.rows);
+
         let view = ClusterView {
             at: cluster.now(),
             fingerprint: cluster.fingerprint(),
             events: cluster.events().len(),
             log_lines: self.tally.log_lines,
-            affected: kept(last.as_ref().map(|view| &view.affected), &AffectedTable::all(cluster)),
+            affected: kept(
+                previous.as_ref().map(|view| &view.affected),
+                &AffectedTable::all(cluster),
+            ),
             findings,
-            headline,
+            headline: totals,
             requests: RequestCounts::of(cluster.client_stats()),
-            pd: pd::panel(cluster, &self.tally, last.as_ref().map(|view| &view.pd)),
-            resolvers: resolvers::panels(cluster, last.as_ref().map(|view| &view.resolvers)),
-            broken: kept(last.as_ref().map(|view| &view.broken), &broken),
+            pd: pd::panel(cluster, &self.tally, previous.as_ref().map(|view| &view.pd)),
+            resolvers: resolvers::panels(cluster, previous.as_ref().map(|view| &view.resolvers)),
+            broken: kept(previous.as_ref().map(|view| &view.broken), &violations),
             tables,
             matrix,
         };
@@ -65,40 +69,42 @@ impl Projector {
     }
 }
 
-/// The findings, and the matrix with their outages. The rules visit every peer, so they run only if
-/// something has happened since the last view.
+/// Runs the health rules, and returns the matrix with its outages updated, and the findings. The
+/// rules visit every peer, so they run only if something has happened since the previous view.
 fn judged(
     cluster: &Cluster,
     mut matrix: Rc<Matrix>,
     tables: &Rc<[TableRow]>,
-    last: Option<&ClusterView>,
+    previous: Option<&ClusterView>,
 ) -> (Rc<Matrix>, Rc<Findings>) {
-    if let Some(last) = last
-        && last.events == cluster.events().len()
-        && Rc::ptr_eq(&last.matrix, &matrix)
-        && Rc::ptr_eq(&last.tables, tables)
+    if let Some(previous) = previous
+        && previous.events == cluster.events().len()
+        && Rc::ptr_eq(&previous.matrix, &matrix)
+        && Rc::ptr_eq(&previous.tables, tables)
     {
-        return (matrix, last.findings.clone());
+        return (matrix, previous.findings.clone());
     }
+
     let diagnosis = Diagnosis::of(&opening::facts(cluster));
     let outages = findings::outages(&diagnosis);
     if *matrix.outages != outages {
         Rc::make_mut(&mut matrix).outages = Rc::new(outages);
     }
-    (matrix, kept_one(last.map(|view| &view.findings), Findings::of(diagnosis)))
+    (matrix, kept_one(previous.map(|view| &view.findings), Findings::of(diagnosis)))
 }
 
-/// What is counted over all events, so that it is counted once.
+/// Running totals over the cluster's events, so that each event is read only once.
 #[derive(Clone, Debug, Default)]
 struct EventCounts {
     read: usize,
     log_lines: u64,
-    /// By asker and target.
+    /// By the store that asked, and the store whose address it asked for.
     failures: SortedMap<(StoreId, StoreId), LookupCounts>,
     /// When each store last started.
     started_at: SortedMap<StoreId, Millis>,
     /// When PD last reported that it cannot repair each Region.
     blocked_at: SortedMap<RegionId, Millis>,
+    /// The stages of the latest unsafe recovery, and when the last of them began.
     stages: Vec<RecoveryStage>,
     stage_since: Millis,
 }
@@ -113,6 +119,7 @@ struct LookupCounts {
 }
 
 impl EventCounts {
+    /// Counts the events since the previous call.
     fn count(&mut self, cluster: &Cluster) {
         let knobs = cluster.knobs();
         for event in &cluster.events()[self.read..] {
@@ -121,6 +128,7 @@ impl EventCounts {
         self.read = cluster.events().len();
     }
 
+    /// Adds one event, which wrote `lines` log lines, to the totals.
     fn note(&mut self, event: &Event, lines: u64) {
         self.log_lines += lines;
         if let EventKind::ResolveFailed { store, target, verdict, .. } = &event.kind {
@@ -137,6 +145,7 @@ impl EventCounts {
         } else if let EventKind::RepairBlocked { region, .. } = event.kind {
             self.blocked_at.insert(region, event.at);
         } else if let EventKind::RecoveryStage { stage, .. } = &event.kind {
+            // A new recovery begins with this stage.
             if *stage == RecoveryStage::CollectReport {
                 self.stages.clear();
             }
@@ -147,10 +156,10 @@ impl EventCounts {
 }
 
 fn headline(cluster: &Cluster, tables: &[TableRow], rows: &[Rc<RegionRow>]) -> Headline {
-    let wanted = tables.iter().filter(|table| table.is_wanted());
+    let tiflash_tables = tables.iter().filter(|table| table.is_wanted());
     Headline {
-        tables_unavailable: wanted.clone().filter(|table| !table.is_ready()).count(),
-        tables: wanted.count(),
+        tables_unavailable: tiflash_tables.clone().filter(|table| !table.is_ready()).count(),
+        tables: tiflash_tables.count(),
         failed_resolves: cluster.failed_resolves(),
         orphaned_resolve_loops: cluster.orphaned_resolve_loops().len(),
         dead_peers: rows.iter().map(|row| row.dead).sum(),
@@ -160,10 +169,13 @@ fn headline(cluster: &Cluster, tables: &[TableRow], rows: &[Rc<RegionRow>]) -> H
     }
 }
 
-fn tables(cluster: &Cluster, last: Option<&Rc<[TableRow]>>) -> Rc<[TableRow]> {
+/// The views of all tables. They share their names with the previous view.
+fn tables(cluster: &Cluster, previous: Option<&Rc<[TableRow]>>) -> Rc<[TableRow]> {
     let mut names: SortedMap<TableId, Rc<str>> = SortedMap::new();
-    // `extend` inserts one by one; `collect` would sort first, and bring a sort into the page.
-    names.extend(last.into_iter().flat_map(|r| r.iter()).map(|row| (row.id, row.name.clone())));
+    // Not `collect`, which would add a sort to the wasm download.
+    let previous_tables = previous.into_iter().flat_map(|tables| tables.iter());
+    names.extend(previous_tables.map(|table| (table.id, table.name.clone())));
+
     let rows: Vec<TableRow> = cluster
         .tidb()
         .tables()
@@ -177,21 +189,21 @@ fn tables(cluster: &Cluster, last: Option<&Rc<[TableRow]>>) -> Rc<[TableRow]> {
             missing: table.missing.len(),
         })
         .collect();
-    kept(last, &rows)
+    kept(previous, &rows)
 }
 
-/// The old part if the new one equals it; else the new one.
-fn kept<T: Clone + PartialEq>(last: Option<&Rc<[T]>>, new: &[T]) -> Rc<[T]> {
-    match last {
-        Some(last) if **last == *new => last.clone(),
+/// Returns the previous `Rc` if its content equals `new`, so that the views share it.
+fn kept<T: Clone + PartialEq>(previous: Option<&Rc<[T]>>, new: &[T]) -> Rc<[T]> {
+    match previous {
+        Some(previous) if **previous == *new => previous.clone(),
         Some(_) | None => new.into(),
     }
 }
 
-/// As [`kept`], for a single part.
-fn kept_one<T: PartialEq>(last: Option<&Rc<T>>, new: T) -> Rc<T> {
-    match last {
-        Some(last) if **last == new => last.clone(),
+/// Like [`reuse_slice_if_equal`], for a single value.
+fn kept_one<T: PartialEq>(previous: Option<&Rc<T>>, new: T) -> Rc<T> {
+    match previous {
+        Some(previous) if **previous == new => previous.clone(),
         Some(_) | None => Rc::new(new),
     }
 }

@@ -1,4 +1,7 @@
 //! The replicas of each table by store, to check the goals of exercises and the claims of stories.
+//!
+//! A *goal* is a condition that an exercise asks the user to reach, such as a table's TiFlash
+//! replica being available. A *dead* replica is a member that will never answer.
 
 use std::rc::Rc;
 
@@ -25,7 +28,6 @@ pub struct StoreColumn {
     pub store: StoreId,
     pub is_tiflash: bool,
     pub is_stopped: bool,
-    /// What PD's record says of it.
     pub standing: Standing,
     /// The stores whose address it requests from PD without success.
     pub lookups: Vec<StoreId>,
@@ -37,16 +39,16 @@ pub struct StoreColumn {
 pub struct TableReplicas {
     /// `db.name`.
     pub name: Rc<str>,
-    /// Its Regions by key, each with what it has on each store.
+    /// Its Regions by key, each with its replica's status on each store.
     pub regions: Vec<(RegionId, Vec<Mark>)>,
-    /// Those of them that have only indexes, and so no TiFlash replica.
+    /// The Regions that have only indexes, and so no TiFlash replica.
     pub indexes: Vec<RegionId>,
 }
 
-/// What a Region has on a store.
+/// The status of a Region's replica on one store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Mark {
-    /// Nothing, and nothing is missing.
+    /// There is no replica, and none is missing.
     Nothing,
     Replica,
     /// A replica that waits for a snapshot.
@@ -62,18 +64,17 @@ pub enum Mark {
 }
 
 impl Mark {
-    /// Whether something is wrong here.
     pub fn is_broken(self) -> bool {
         matches!(self, Mark::Leaderless | Mark::Dead)
     }
 
-    /// Whether it has to change for a condition to hold.
+    /// Whether a replica of `table` with this status has to change before `goal` is reached.
     fn is_in_way_of(self, goal: &Goal, table: &str) -> bool {
         match goal {
             Goal::Available(name) => name == table && matches!(self, Mark::Awaited | Mark::Dead),
             Goal::Healthy(name) => {
-                let is_whole = matches!(self, Mark::Nothing | Mark::Replica | Mark::TiFlash);
-                name == table && !is_whole
+                let is_healthy = matches!(self, Mark::Nothing | Mark::Replica | Mark::TiFlash);
+                name == table && !is_healthy
             }
             Goal::AllLed => self == Mark::Leaderless,
             Goal::DeadPeers { .. } => self == Mark::Dead,
@@ -101,21 +102,25 @@ impl Mark {
 impl Replicas {
     pub fn of(view: &ClusterView) -> Replicas {
         let matrix = &*view.matrix;
-        let empty = |table: &TableRow| TableReplicas {
+        let empty_table = |table: &TableRow| TableReplicas {
             name: table.name.clone(),
             regions: Vec::new(),
             indexes: Vec::new(),
         };
-        let mut tables: Vec<TableReplicas> = view.tables.iter().map(empty).collect();
+        let mut tables: Vec<TableReplicas> = view.tables.iter().map(empty_table).collect();
+
         for row in matrix.rows.iter() {
             if let Some(table) =
                 tables.iter_mut().find(|table| row.table == Some(table.name.clone()))
             {
                 table.regions.push((row.region, marks(row, &matrix.lanes)));
-                table.indexes.extend(row.is_index.then_some(row.region));
+                if row.is_index {
+                    table.indexes.push(row.region);
+                }
             }
         }
-        let stores = matrix.lanes.iter().map(|lane| StoreColumn::of(lane, matrix)).collect();
+
+        let stores = matrix.lanes.iter().map(|store| StoreColumn::of(store, matrix)).collect();
         Replicas { stores, tables }
     }
 
@@ -123,109 +128,121 @@ impl Replicas {
         self.tables.iter().find(|table| *table.name == *name)
     }
 
-    /// The replicas that have to change for these conditions to hold, each by its Region and the
-    /// place of its store. What is on stopped stores follows, if there is anything else.
+    /// The replicas that have to change to reach these goals, each as a Region and a store index.
+    /// Replicas on stopped stores are returned only if there are none on running stores.
     fn in_way_of(&self, goals: &[&Goal]) -> Vec<(RegionId, usize)> {
-        let mut found = Vec::new();
+        let mut blocking = Vec::new();
         for table in &self.tables {
-            let is_in_way =
-                |mark: Mark| goals.iter().any(|goal| mark.is_in_way_of(goal, &table.name));
-            for (region, marks) in &table.regions {
-                let marks = marks.iter().enumerate().filter(|(_, mark)| is_in_way(**mark));
-                found.extend(marks.map(|(at, _)| (*region, at)));
+            for (region, statuses) in &table.regions {
+                for (index, status) in statuses.iter().enumerate() {
+                    if goals.iter().any(|goal| status.is_in_way_of(goal, &table.name)) {
+                        blocking.push((*region, index));
+                    }
+                }
             }
         }
-        // Where a table wants no TiFlash replica any more, nothing is, and one is missing.
+
+        // A table whose TiFlash replica was removed has no blocking replica, but still misses the
+        // goal. Point at the TiFlash stores where its replicas belong.
         for table in &self.tables {
-            let is_wanted =
+            let needs_tiflash =
                 |goal: &&Goal| matches!(goal, Goal::Available(name) if **name == *table.name);
-            if !goals.iter().any(is_wanted) || found.iter().any(|(id, _)| table.has(*id)) {
+            if !goals.iter().any(needs_tiflash)
+                || blocking.iter().any(|(region, _)| table.has(*region))
+            {
                 continue;
             }
-            let regions = table.regions.iter().filter(|(id, _)| !table.indexes.contains(id));
-            let without = regions.filter(|(_, marks)| !marks.contains(&Mark::TiFlash));
-            for (region, _) in without {
-                let places = self.stores.iter().enumerate();
-                let places = places.filter(|(_, store)| store.is_tiflash && !store.is_stopped);
-                found.extend(places.map(|(at, _)| (*region, at)));
+            for (region, statuses) in &table.regions {
+                if table.indexes.contains(region) || statuses.contains(&Mark::TiFlash) {
+                    continue;
+                }
+                for (index, store) in self.stores.iter().enumerate() {
+                    if store.is_tiflash && !store.is_stopped {
+                        blocking.push((*region, index));
+                    }
+                }
             }
         }
-        // A stopped store may start again, unless PD has no record of it.
-        let distance = |at: usize| match &self.stores[at] {
+
+        // Prefer running stores, then stopped ones that may start again, then those unknown to PD.
+        let rank = |index: usize| match &self.stores[index] {
             StoreColumn { is_stopped: false, .. } => 0,
             StoreColumn { standing: Standing::Known(_), .. } => 1,
             StoreColumn { standing: Standing::Unknown, .. } => 2,
         };
-        let nearest = found.iter().map(|(_, at)| distance(*at)).min();
-        found.retain(|(_, at)| Some(distance(*at)) == nearest);
-        found
+        let best_rank = blocking.iter().map(|(_, index)| rank(*index)).min();
+        blocking.retain(|(_, index)| Some(rank(*index)) == best_rank);
+        blocking
     }
 
-    /// The replicas that have to change for these conditions to hold.
+    /// The replicas that have to change to reach these goals.
     pub fn wanted(&self, goals: &[&Goal]) -> Vec<(RegionId, StoreId)> {
-        let places = self.in_way_of(goals).into_iter();
-        places.map(|(region, at)| (region, self.stores[at].store)).collect()
+        let replicas = self.in_way_of(goals).into_iter();
+        replicas.map(|(region, index)| (region, self.stores[index].store)).collect()
     }
 
-    /// In how many Regions a condition holds, and how many it is about; `None` where it is about
-    /// something else. What PD has yet to remove from a stopped store does not keep a TiFlash
-    /// replica from being available.
+    /// The number of Regions that have reached a goal, and the number that the goal applies to.
+    /// `None` if the goal is not about the Regions of tables.
     pub fn progress(&self, goal: &Goal) -> Option<(usize, usize)> {
-        // Regions outside tables are not listed, but they have leaders, too.
+        // This goal includes the Regions outside tables, which are not listed here.
         if matches!(goal, Goal::AllLed) {
             return None;
         }
-        let is_available = matches!(goal, Goal::Available(_));
-        let is_spared = |at: usize| is_available && self.stores[at].is_stopped;
-        let (mut done, mut all) = (0, 0);
-        // A condition is about a table if something that is wrong there would be in its way.
-        let concerns = |table: &&TableReplicas| {
-            [Mark::Dead, Mark::Leaderless].iter().any(|mark| mark.is_in_way_of(goal, &table.name))
-        };
-        let tables = self.tables.iter().filter(concerns);
-        for table in tables {
-            // Indexes have no TiFlash replica.
-            let is_about = |(region, _): &&(RegionId, Vec<Mark>)| {
-                !is_available || !table.indexes.contains(region)
-            };
-            let is_open = |(_, marks): &&(RegionId, Vec<Mark>)| {
-                let is_missing = is_available && !marks.contains(&Mark::TiFlash);
-                let mut marks = marks.iter().enumerate();
-                is_missing
-                    || marks
-                        .any(|(at, mark)| mark.is_in_way_of(goal, &table.name) && !is_spared(at))
-            };
-            let regions = || table.regions.iter().filter(is_about);
-            all += regions().count();
-            done += regions().filter(|region| !is_open(region)).count();
+        let needs_tiflash = matches!(goal, Goal::Available(_));
+        // A peer that PD has yet to remove from a stopped store does not affect availability.
+        let is_ignored = |index: usize| needs_tiflash && self.stores[index].is_stopped;
+
+        let mut done = 0;
+        let mut total = 0;
+        for table in &self.tables {
+            let blocks_goal = |status: &Mark| status.is_in_way_of(goal, &table.name);
+            // The goal applies to a table if a broken replica of that table would block it.
+            if ![Mark::Dead, Mark::Leaderless].iter().any(blocks_goal) {
+                continue;
+            }
+            for (region, statuses) in &table.regions {
+                // Indexes have no TiFlash replica.
+                if needs_tiflash && table.indexes.contains(region) {
+                    continue;
+                }
+                let lacks_tiflash = needs_tiflash && !statuses.contains(&Mark::TiFlash);
+                let mut replicas = statuses.iter().enumerate();
+                let is_blocked =
+                    replicas.any(|(index, status)| blocks_goal(status) && !is_ignored(index));
+                total += 1;
+                if !lacks_tiflash && !is_blocked {
+                    done += 1;
+                }
+            }
         }
-        (0 < all).then_some((done, all))
+        (total > 0).then_some((done, total))
     }
 
-    /// Whether a table waits for TiFlash replicas where dead ones are still members on a running
-    /// store. PD adds none there.
+    /// Whether the goal is a TiFlash replica of a table that still has a dead member on a running
+    /// store. PD adds no second peer on that store.
     pub fn is_blocked(&self, goal: &Goal) -> bool {
         let Goal::Available(name) = goal else { return false };
         let regions = self.table(name).into_iter().flat_map(|table| &table.regions);
-        let mut marks = regions.flat_map(|(_, marks)| marks.iter().zip(&self.stores));
-        marks.any(|(mark, store)| *mark == Mark::Dead && !store.is_stopped)
+        let mut replicas = regions.flat_map(|(_, statuses)| statuses.iter().zip(&self.stores));
+        replicas.any(|(status, store)| *status == Mark::Dead && !store.is_stopped)
     }
 }
 
 impl StoreColumn {
-    fn of(lane: &Lane, matrix: &Matrix) -> StoreColumn {
-        let to = |state: AskState| {
-            let arcs = matrix.arcs.iter();
-            let own = arcs.filter(move |arc| arc.from == lane.store && arc.state == state);
-            own.map(|arc| arc.to).collect()
+    fn of(store: &Lane, matrix: &Matrix) -> StoreColumn {
+        let lookup_targets = |state: AskState| {
+            let lookups = matrix.arcs.iter();
+            let matching =
+                lookups.filter(move |lookup| lookup.from == store.store && lookup.state == state);
+            matching.map(|lookup| lookup.to).collect()
         };
         StoreColumn {
-            store: lane.store,
-            is_tiflash: lane.engine == Engine::TiFlash,
-            is_stopped: lane.process == Process::Stopped,
-            standing: lane.standing,
-            lookups: to(AskState::Asking),
-            blacklist: to(AskState::Blacklisted),
+            store: store.store,
+            is_tiflash: store.engine == Engine::TiFlash,
+            is_stopped: store.process == Process::Stopped,
+            standing: store.standing,
+            lookups: lookup_targets(AskState::Asking),
+            blacklist: lookup_targets(AskState::Blacklisted),
         }
     }
 }
@@ -236,25 +253,33 @@ impl TableReplicas {
     }
 }
 
-fn marks(row: &RegionRow, lanes: &[Lane]) -> Vec<Mark> {
-    row.cells.iter().zip(lanes).map(|(cell, lane)| mark(row, cell, lane)).collect()
+fn marks(row: &RegionRow, stores: &[Lane]) -> Vec<Mark> {
+    row.cells.iter().zip(stores).map(|(cell, store)| mark(row, cell, store)).collect()
 }
 
-fn mark(row: &RegionRow, cell: &Cell, lane: &Lane) -> Mark {
-    let is_tiflash = lane.engine == Engine::TiFlash;
+/// Classifies a Region's `cell` on `store`: the state of the replica there, or whether one is
+/// awaited.
+fn mark(row: &RegionRow, cell: &Cell, store: &Lane) -> Mark {
+    let is_tiflash = store.engine == Engine::TiFlash;
     if cell.member.is_none() {
-        let is_awaited = row.short && is_tiflash && lane.process == Process::Running;
+        let is_awaited = row.short && is_tiflash && store.process == Process::Running;
         return if is_awaited { Mark::Awaited } else { Mark::Nothing };
     }
-    // One that is forced to lead accepts no writes.
-    let is_forced = row.cells.iter().any(|cell| cell.shape == Shape::ForceLeader);
+
+    // A force leader accepts no writes, so its Region counts as leaderless.
+    let has_force_leader = row.cells.iter().any(|cell| cell.shape == Shape::ForceLeader);
     let is_behind = matches!(cell.condition, Condition::Uninitialised | Condition::Pending);
-    match cell.condition.is_dead() {
-        true => Mark::Dead,
-        false if is_tiflash && is_behind => Mark::Awaited,
-        false if is_tiflash => Mark::TiFlash,
-        false if row.states.has(State::Leaderless) || is_forced => Mark::Leaderless,
-        false if is_behind => Mark::Behind,
-        false => Mark::Replica,
+    if cell.condition.is_dead() {
+        Mark::Dead
+    } else if is_tiflash && is_behind {
+        Mark::Awaited
+    } else if is_tiflash {
+        Mark::TiFlash
+    } else if row.states.has(State::Leaderless) || has_force_leader {
+        Mark::Leaderless
+    } else if is_behind {
+        Mark::Behind
+    } else {
+        Mark::Replica
     }
 }

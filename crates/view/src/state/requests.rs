@@ -3,7 +3,7 @@
 use sim::ClientStats;
 use sim::clients::{RequestKind, RequestOutcome};
 
-/// The tries of reads, writes and TiFlash queries since the start.
+/// The attempted reads, writes and TiFlash queries since the start.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct RequestCounts {
     pub answered: u64,
@@ -11,16 +11,18 @@ pub struct RequestCounts {
 }
 
 impl RequestCounts {
+    /// Adds the TiKV reads and writes to the TiFlash queries. Any outcome but an answer is refused.
     pub fn of(stats: &ClientStats) -> RequestCounts {
         let mut counts = RequestCounts {
             answered: stats.queries_answered(),
             refused: stats.queries_refused().map(|(_, _, count)| count).sum(),
         };
-        for ask in RequestKind::ALL {
-            let all: u64 = RequestOutcome::ALL.iter().map(|it| stats.total(ask, *it)).sum();
-            let answered = stats.total(ask, RequestOutcome::Answered);
+        for kind in RequestKind::ALL {
+            let total: u64 =
+                RequestOutcome::ALL.iter().map(|outcome| stats.total(kind, *outcome)).sum();
+            let answered = stats.total(kind, RequestOutcome::Answered);
             counts.answered += answered;
-            counts.refused += all - answered;
+            counts.refused += total - answered;
         }
         counts
     }

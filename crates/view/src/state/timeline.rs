@@ -1,4 +1,9 @@
-//! The recorded views of a run, by time, with marks at commands, failures and divergences.
+//! The recorded views of a run, by time, which the time bar shows and seeks in.
+//!
+//! A *frame* holds the views of all compared clusters at one moment. A *marker* is a tick on the
+//! time bar for a command, a failure or a divergence. A *stop* is a moment at which something
+//! notable happened, and to which the user can step. Quiet periods are drawn compressed, so a
+//! *position* on the bar is not proportional to time.
 
 use std::rc::Rc;
 
@@ -6,114 +11,117 @@ use sim::Millis;
 
 use crate::state::cluster_view::ClusterView;
 
-/// How many views are kept. Beyond that, every second old one is dropped.
+/// The most frames that are kept. When it is reached, every second frame is dropped.
 pub const CAPACITY: usize = 4_096;
 
-/// Whether something notable happened before a recorded view, since the one before it.
+/// Whether something notable happened between the previous frame and a new one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Stretch {
-    /// The time line draws the time in between to scale.
+    /// The time in between is drawn to scale.
     Eventful,
-    /// The time line draws it shortened.
+    /// The time in between is drawn compressed.
     Quiet,
 }
 
-/// How much shorter a quiet stretch is drawn.
+/// The factor by which a quiet period is drawn shorter.
 const QUIET_SHRINKS: u64 = 100;
-/// A quiet stretch at least as long is marked as a wait, in milliseconds.
+/// A quiet period of at least this many milliseconds is marked as a wait.
 pub const LONG_WAIT_MS: u64 = 20_000;
-/// The longest stretch that is drawn to scale, in milliseconds.
+/// The gap between two frames is drawn no longer than this many milliseconds.
 const LONGEST_MS: u64 = 5_000;
 
-/// The recorded views of the worlds, all worlds at the same moments.
+/// The recorded frames of a run, with its markers, stops and quiet periods.
 #[derive(Clone, Debug, Default)]
 pub struct Timeline {
     frames: Vec<Rc<Frame>>,
     marks: Vec<Mark>,
     /// The moments at which something notable happened, ascending.
     stops: Vec<Millis>,
-    /// Stretches in which nothing notable happened, in order.
+    /// The periods in which nothing notable happened, in order.
     waits: Vec<Wait>,
 }
 
-/// All worlds at one moment.
+/// All compared clusters at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Frame {
     pub at: Millis,
-    /// How far along the time line: like `at`, but a quiet stretch counts for little.
+    /// The position on the time bar: like `at`, but with quiet periods compressed.
     pub place: u64,
-    /// One view a world.
+    /// One view for each cluster.
     pub worlds: Vec<ClusterView>,
 }
 
-/// A long stretch in which nothing happened.
+/// A period in which nothing notable happened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Wait {
     pub from: Millis,
     pub to: Millis,
 }
 
+/// A tick on the time bar.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mark {
     pub at: Millis,
     pub kind: MarkKind,
-    /// A few words on it; empty where they follow from the event or the kind.
+    /// A short description; empty if it follows from the event or the kind.
     pub label: String,
-    /// The event in question: its world, and its index among the world's events.
+    /// The marked event: the index of its cluster, and its index among that cluster's events.
     pub event: Option<(usize, usize)>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum MarkKind {
     Command,
-    /// A world refused a command.
+    /// A cluster refused a command.
     Refusal,
     Failure,
     Divergence,
 }
 
 impl Timeline {
-    /// Records the worlds at `at`. A second view of the same moment replaces the first.
-    pub fn record(&mut self, at: Millis, worlds: Vec<ClusterView>, stretch: Stretch) {
-        let mut frame = Frame { at, place: 0, worlds };
+    /// Records the clusters' views at `at`. A second frame of the same moment replaces the first.
+    pub fn record(&mut self, at: Millis, views: Vec<ClusterView>, activity: Stretch) {
+        let mut frame = Frame { at, place: 0, worlds: views };
         if let Some(last) = self.frames.last_mut() {
             assert!(last.at <= at, "a view of {at:?} comes after {:?}", last.at);
-            frame.place = last.place + drawn(at.since(last.at), stretch);
+            frame.place = last.place + drawn(at.since(last.at), activity);
             if last.at == at {
                 *last = Rc::new(frame);
                 return;
             }
-            if stretch == Stretch::Quiet {
+            if activity == Stretch::Quiet {
                 let from = last.at;
                 self.wait(from, at);
             }
         }
+
         if self.frames.len() == CAPACITY {
             self.thin();
         }
         self.frames.push(Rc::new(frame));
     }
 
-    /// Drops the newest view; a later one takes its place.
+    /// Drops the newest frame, so that a later one can replace it.
     pub fn drop_newest(&mut self) {
         self.frames.pop();
     }
 
-    /// Notes a moment. A mark that is there already is not noted again.
-    pub fn mark(&mut self, mark: Mark) {
-        if !self.marks.contains(&mark) {
-            let place = self.marks.partition_point(|other| other.at <= mark.at);
-            self.marks.insert(place, mark);
+    /// Adds a marker in time order, unless an equal one exists.
+    pub fn mark(&mut self, marker: Mark) {
+        if !self.marks.contains(&marker) {
+            let index = self.marks.partition_point(|other| other.at <= marker.at);
+            self.marks.insert(index, marker);
         }
     }
 
-    /// Notes that something notable happened now.
+    /// Records that something notable happened at `at`, if that is after the last stop.
     pub fn stop(&mut self, at: Millis) {
         if self.stops.last().is_none_or(|last| *last < at) {
             self.stops.push(at);
         }
     }
 
+    /// Records a quiet period, or extends the last one if they touch.
     fn wait(&mut self, from: Millis, to: Millis) {
         match self.waits.last_mut() {
             Some(last) if from <= last.to => last.to = to,
@@ -121,12 +129,12 @@ impl Timeline {
         }
     }
 
-    /// The stretches of at least [`LONG_WAIT_MS`] in which nothing happened.
+    /// The quiet periods of at least [`LONG_WAIT_MS`].
     pub fn waits(&self) -> impl Iterator<Item = Wait> {
         self.waits.iter().copied().filter(|wait| LONG_WAIT_MS <= wait.to.since(wait.from))
     }
 
-    /// The worlds as they were at `moment`: the last view that is not later, or the first.
+    /// The last frame that is not later than `moment`, or else the first frame.
     pub fn seek(&self, moment: Millis) -> Option<&Rc<Frame>> {
         let after = self.frames.partition_point(|frame| frame.at <= moment);
         self.frames.get(after.saturating_sub(1))
@@ -143,14 +151,18 @@ impl Timeline {
         from.checked_sub(1).map(|index| self.stops[index])
     }
 
-    pub fn next_mark(&self, moment: Millis, wanted: fn(MarkKind) -> bool) -> Option<Millis> {
-        let from = self.marks.partition_point(|mark| mark.at <= moment);
-        self.marks[from..].iter().find(|mark| wanted(mark.kind)).map(|mark| mark.at)
+    pub fn next_mark(&self, moment: Millis, is_wanted: fn(MarkKind) -> bool) -> Option<Millis> {
+        let from = self.marks.partition_point(|marker| marker.at <= moment);
+        self.marks[from..].iter().find(|marker| is_wanted(marker.kind)).map(|marker| marker.at)
     }
 
-    pub fn last_mark(&self, moment: Millis, wanted: fn(MarkKind) -> bool) -> Option<Millis> {
-        let upto = self.marks.partition_point(|mark| mark.at < moment);
-        self.marks[..upto].iter().rev().find(|mark| wanted(mark.kind)).map(|mark| mark.at)
+    pub fn last_mark(&self, moment: Millis, is_wanted: fn(MarkKind) -> bool) -> Option<Millis> {
+        let upto = self.marks.partition_point(|marker| marker.at < moment);
+        self.marks[..upto]
+            .iter()
+            .rev()
+            .find(|marker| is_wanted(marker.kind))
+            .map(|marker| marker.at)
     }
 
     pub fn next_after(&self, moment: Millis) -> Option<Millis> {
@@ -158,7 +170,7 @@ impl Timeline {
         self.frames.get(after).map(|frame| frame.at)
     }
 
-    /// Where a moment lies on the time line, from 0 to `length`.
+    /// The position of a moment on the time bar, from 0 to `length`.
     pub fn place(&self, moment: Millis) -> u64 {
         let Some(frame) = self.seek(moment) else {
             return 0;
@@ -166,13 +178,13 @@ impl Timeline {
         frame.place
     }
 
-    /// The moment recorded at this place of the time line, or the last one before it.
-    pub fn at_place(&self, place: u64) -> Option<Millis> {
-        let after = self.frames.partition_point(|frame| frame.place <= place);
+    /// The time of the frame at this position of the time bar, or of the last frame before it.
+    pub fn at_place(&self, position: u64) -> Option<Millis> {
+        let after = self.frames.partition_point(|frame| frame.place <= position);
         self.frames.get(after.saturating_sub(1)).map(|frame| frame.at)
     }
 
-    /// How long the time line is, in the unit of [`Frame::place`].
+    /// The length of the time bar, in the unit of [`Frame::position`].
     pub fn length(&self) -> u64 {
         self.frames.last().map_or(0, |frame| frame.place)
     }
@@ -186,17 +198,17 @@ impl Timeline {
         self.frames.last()
     }
 
-    /// The marks, by time.
+    /// The markers, by time.
     pub fn marks(&self) -> &[Mark] {
         &self.marks
     }
 
     pub fn marks_at(&self, moment: Millis) -> impl Iterator<Item = &Mark> {
-        let from = self.marks.partition_point(|mark| mark.at < moment);
-        self.marks[from..].iter().take_while(move |mark| mark.at == moment)
+        let from = self.marks.partition_point(|marker| marker.at < moment);
+        self.marks[from..].iter().take_while(move |marker| marker.at == moment)
     }
 
-    /// How many views are kept.
+    /// The number of frames.
     pub fn len(&self) -> usize {
         self.frames.len()
     }
@@ -205,26 +217,28 @@ impl Timeline {
         self.frames.is_empty()
     }
 
-    /// Drops every second view, except the first, the newest, and while there is room those at a
-    /// mark or where something notable happened.
+    /// Drops every second frame to make room. Keeps the first, the newest and those at a marker,
+    /// and also those at a stop unless there are too many stops.
     fn thin(&mut self) {
-        let (marks, stops) = (&self.marks, &self.stops);
-        let is_marked = |at: &Millis| marks.binary_search_by_key(at, |mark| mark.at).is_ok();
-        let is_stop = |at: &Millis| stops.binary_search(at).is_ok();
-        let crowded = CAPACITY / 2 < stops.len();
+        let has_marker =
+            |at: &Millis| self.marks.binary_search_by_key(at, |marker| marker.at).is_ok();
+        let is_stop = |at: &Millis| self.stops.binary_search(at).is_ok();
+        let keeps_stops = self.stops.len() <= CAPACITY / 2;
+
         let newest = self.frames.len() - 1;
         let mut index = 0;
         self.frames.retain(|frame| {
-            let is_told = is_marked(&frame.at) || !crowded && is_stop(&frame.at);
-            let is_kept = index % 2 == 0 || index == newest || is_told;
+            let is_notable = has_marker(&frame.at) || keeps_stops && is_stop(&frame.at);
+            let is_kept = index % 2 == 0 || index == newest || is_notable;
             index += 1;
             is_kept
         });
     }
 }
 
-fn drawn(ms: u64, stretch: Stretch) -> u64 {
-    match stretch {
+/// The length on the time bar of a gap of `ms` between two frames.
+fn drawn(ms: u64, activity: Stretch) -> u64 {
+    match activity {
         Stretch::Eventful => ms.min(LONGEST_MS),
         Stretch::Quiet => (ms / QUIET_SHRINKS).min(LONGEST_MS),
     }

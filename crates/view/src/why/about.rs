@@ -1,10 +1,11 @@
-//! What an event is about: what the page selects when a user goes to the event.
+//! Maps an event to the part of the cluster that the page selects when the user goes to the event.
 
 use sim::EventKind as E;
 
 use crate::state::entity::EntityRef;
 
-/// The region, store, peer or table that the event is about; PD if it is about none of them.
+/// The peer, Region, store or table that an event concerns, or PD. `None` if it has no single
+/// subject.
 pub fn about(kind: &E) -> Option<EntityRef> {
     Some(match kind {
         E::PeerCreated { region, store, .. }

@@ -12,30 +12,37 @@ pub(super) fn failure_before(events: &[Event], event: EventId) -> Option<EventId
         return None;
     };
     let earlier = &events[..index(event)];
-    let since = earlier.iter().rposition(|event| {
-        matches!(event.kind, E::BecameLeader { region: of, .. }
-            | E::ForceLeaderEntered { region: of, .. } if of == region)
+
+    // Find where the Region's previous leadership began.
+    let previous_election = earlier.iter().rposition(|event| {
+        matches!(event.kind, E::BecameLeader { region: led, .. }
+            | E::ForceLeaderEntered { region: led, .. } if led == region)
     })?;
-    // After a forced leader, the recorded causes lead to the unsafe recovery.
-    let E::BecameLeader { peer: leader, .. } = earlier[since].kind else { return None };
-    let at =
-        (since..earlier.len()).find(|at| silences(&earlier[*at..], leader.store, winner.store));
-    at.map(|at| EventId(at as u64))
+    // After a force leader, the recorded causes already lead to the unsafe recovery.
+    let E::BecameLeader { peer: old_leader, .. } = earlier[previous_election].kind else {
+        return None;
+    };
+
+    let failure = (previous_election..earlier.len())
+        .find(|start| silences(&earlier[*start..], old_leader.store, winner.store))?;
+    Some(EventId(failure as u64))
 }
 
-/// Whether the first event keeps the leader's heartbeats from the follower until the last one.
+/// Whether the first of `events` stops the leader's heartbeats from reaching the follower, and none
+/// of the later ones undoes that.
 fn silences(events: &[Event], leader: StoreId, follower: StoreId) -> bool {
     let mut later = events.iter().map(|event| &event.kind);
     match &events[0].kind {
-        // A store that starts again leads nothing.
+        // A restart does not undo a stop, because a restarted store is no longer the leader.
         E::StoreStopped(store) | E::StorePanicked { store, .. } => *store == leader,
         E::StorePaused(store) if *store == leader => {
             !later.any(|kind| matches!(kind, E::StoreResumed(store) if *store == leader))
         }
         E::Commanded(Command::Cut(links)) => {
-            let cuts =
-                |a, b| links.from.contains(&Node::from(a)) && links.to.contains(&Node::from(b));
-            (cuts(leader, follower) || links.both_ways && cuts(follower, leader))
+            let cuts = |from, to| {
+                links.from.contains(&Node::from(from)) && links.to.contains(&Node::from(to))
+            };
+            (cuts(leader, follower) || (links.both_ways && cuts(follower, leader)))
                 && !later.any(|kind| matches!(kind, E::Commanded(Command::Heal(_))))
         }
         _ => false,

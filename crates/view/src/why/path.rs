@@ -1,5 +1,5 @@
-//! The chain of causes as the page shows it: from an event back to a command or a failure, each
-//! step with its time, what it is about, and the behaviour that decided it.
+//! The chain of causes as the page shows it, from an event back to a command or a failure. Each
+//! step has its time, its text, its subject, and the release behavior that decided it, if any.
 
 use sim::event::Event;
 use sim::{EventId, Knobs, Millis};
@@ -10,7 +10,7 @@ use crate::state::entity::EntityRef;
 use crate::words::knob::{self, KnobValue};
 use crate::words::narration::{Importance, Names, describe, significance};
 
-/// How many other causes are listed with one.
+/// The most causes outside the chain that are listed with one step.
 const OTHERS: usize = 4;
 
 /// How an event came about.
@@ -18,7 +18,7 @@ const OTHERS: usize = 4;
 pub struct Path {
     /// From the event itself to one that has no cause.
     pub causes: Vec<Cause>,
-    /// How many events led to it, itself included.
+    /// The number of all events that led to the event, including itself.
     pub events: usize,
 }
 
@@ -29,30 +29,39 @@ pub struct Cause {
     pub at: Millis,
     pub text: String,
     pub importance: Importance,
-    /// The behaviour that decided it, as this cluster has it.
+    /// The release behavior that decided the event, with its value in this cluster.
     pub decided_by: Option<DecidedBy>,
+    /// The part of the cluster that the event concerns.
     pub about: Option<EntityRef>,
-    /// Its causes outside of the chain, without causes of their own.
+    /// The event's causes outside the chain. Their own causes are not listed.
     pub others: Vec<Cause>,
 }
 
-/// A behaviour that differs by release.
+/// A behavior that differs between releases, as the page presents it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct DecidedBy {
-    /// What it decides.
+    /// The question that the behavior decides.
     pub question: &'static str,
-    /// How this cluster has it.
+    /// The behavior's value in this cluster.
     pub value: KnobValue,
 }
 
 impl Path {
-    pub fn to(events: &[Event], event: EventId, knobs: &Knobs, names: &Names, lang: Lang) -> Path {
-        let cause = |id: EventId, others| {
+    /// Traces `event` back to its root cause, and describes each step in `lang`. `behaviors` are
+    /// those of the cluster's release.
+    pub fn to(
+        events: &[Event],
+        event: EventId,
+        behaviors: &Knobs,
+        names: &Names,
+        lang: Lang,
+    ) -> Path {
+        let describe_cause = |id: EventId, others| {
             let event = &events[index(id)];
             let sentence = describe(event, names, lang);
-            let decided_by = significance(&event.kind).knob.map(|knob| DecidedBy {
-                question: knob::question(knob, lang),
-                value: knob::values(knob, lang)[knob.get(knobs)],
+            let decided_by = significance(&event.kind).knob.map(|behavior| DecidedBy {
+                question: knob::question(behavior, lang),
+                value: knob::values(behavior, lang)[behavior.get(behaviors)],
             });
             Cause {
                 event: id,
@@ -64,13 +73,16 @@ impl Path {
                 others,
             }
         };
+
         let graph = WhyGraph::of(events, event);
         let chain = graph.chain(events);
-        let with_others = |id: &EventId| {
-            let causes = events[index(*id)].causes.iter();
-            let others = causes.filter(|other| !chain.contains(other)).take(OTHERS);
-            cause(*id, others.map(|other| cause(*other, Vec::new())).collect())
-        };
-        Path { causes: chain.iter().map(with_others).collect(), events: graph.len() }
+        let mut causes = Vec::new();
+        for &step in &chain {
+            // With each step, list a few of its causes that the chain does not pass through.
+            let off_chain = events[index(step)].causes.iter().filter(|id| !chain.contains(id));
+            let others = off_chain.take(OTHERS).map(|id| describe_cause(*id, Vec::new()));
+            causes.push(describe_cause(step, others.collect()));
+        }
+        Path { causes, events: graph.len() }
     }
 }

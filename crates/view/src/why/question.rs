@@ -1,4 +1,5 @@
-//! What a user can ask about what the page shows, and the event that answers it.
+//! The *Why?* questions that a user can ask about the cluster's state, and the search for the event
+//! that answers each. The chain of causes starts from that event.
 
 use sim::event::RecoveryStage;
 use sim::invariants::Invariant;
@@ -8,7 +9,7 @@ use sim::{Event, EventId, EventKind as E, Millis, RegionId, StoreId, TableId};
 
 use self::Question as Q;
 
-/// Why is it so?
+/// A question behind a *Why?* button.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Question {
     /// Why did this happen?
@@ -47,7 +48,7 @@ pub enum Question {
     NoOperator(RegionId),
     /// Why is unsafe recovery in its stage?
     Recovery,
-    /// Why did it enter a stage at this moment?
+    /// Why did unsafe recovery enter a stage at this time?
     RecoveryAt(Millis),
     /// Why does PD serve, or not serve?
     Pd,
@@ -56,25 +57,37 @@ pub enum Question {
 }
 
 impl Question {
-    /// The event that answers best; of several, the latest.
+    /// The event that answers the question best, and among equally good ones the latest.
     pub fn answer(self, events: &[Event]) -> Option<EventId> {
         if let Q::Event(event) = self {
-            return Some(event).filter(|id| super::index(*id) < events.len());
+            return (super::index(event) < events.len()).then_some(event);
         }
-        let ranked = events.iter().enumerate().map(|(at, event)| (self.rank(event), at));
-        let (_, at) = ranked.max().filter(|(rank, _)| 0 < *rank)?;
-        let is_of_leader = matches!(self, Q::Leader(_));
-        let ended = is_of_leader.then(|| end_of_leader(events, at)).flatten();
-        Some(EventId(ended.unwrap_or(at) as u64))
+
+        let ranked = events.iter().enumerate().map(|(index, event)| (self.rank(event), index));
+        let (best_rank, best_index) = ranked.max()?;
+        if best_rank == 0 {
+            return None;
+        }
+
+        // If the last leader's store has failed since its election, that failure is the answer.
+        if matches!(self, Q::Leader(_))
+            && let Some(failure_index) = end_of_leader(events, best_index)
+        {
+            return Some(EventId(failure_index as u64));
+        }
+        Some(EventId(best_index as u64))
     }
 
-    /// How well an event answers the question; 0 if it does not.
+    /// How well an event answers the question: higher is better, and 0 is not at all.
     fn rank(self, event: &Event) -> u8 {
+        // Each arm lists the questions that its event answers, with the rank of the answer.
         let answers = |questions: &[(Question, u8)]| {
             questions.iter().find(|(question, _)| *question == self).map_or(0, |(_, rank)| *rank)
         };
-        // What becomes of a store explains why its members do not answer, in any region.
-        let lost = |on: StoreId| u8::from(matches!(self, Q::Member(_, store) if store == on));
+        // The loss of a store explains why its members do not answer, in any Region.
+        let asks_about_member_on = |lost_store: StoreId| {
+            u8::from(matches!(self, Q::Member(_, store) if store == lost_store))
+        };
         match &event.kind {
             E::StoreStarted(store)
             | E::StorePaused(store)
@@ -83,18 +96,20 @@ impl Question {
             | E::DiskLost(store)
             | E::StoreReplaced { store, .. } => answers(&[(Q::Process(*store), 1)]),
             E::StoreStopped(store) | E::StorePanicked { store, .. } => {
-                // Rather this than what PD made of it later.
-                answers(&[(Q::Process(*store), 1)]) + 2 * lost(*store)
+                // The stop itself answers better than PD's later removal of the store.
+                answers(&[(Q::Process(*store), 1)]) + 2 * asks_about_member_on(*store)
             }
             E::StoreStatusChanged { store, to, .. } => {
-                let (record, kept) = (Q::Record(*store), Q::KeptRecord(*store));
+                let record = Q::Record(*store);
+                let kept_record = Q::KeptRecord(*store);
                 match to {
-                    StoreStatus::Up => answers(&[(record, 1), (kept, 1)]),
+                    StoreStatus::Up => answers(&[(record, 1), (kept_record, 1)]),
                     StoreStatus::Disconnected | StoreStatus::Down | StoreStatus::Offline => {
-                        answers(&[(record, 1), (kept, 1), (Q::FewStores, 1)])
+                        answers(&[(record, 1), (kept_record, 1), (Q::FewStores, 1)])
                     }
                     StoreStatus::Tombstone => {
-                        answers(&[(record, 1), (kept, 1), (Q::FewStores, 1)]) + lost(*store)
+                        answers(&[(record, 1), (kept_record, 1), (Q::FewStores, 1)])
+                            + asks_about_member_on(*store)
                     }
                 }
             }
@@ -103,7 +118,7 @@ impl Question {
             }
             E::StoreForgotten(store) => answers(&[(Q::Record(*store), 1), (Q::FewStores, 1)]),
             E::StoreErased(store) => {
-                answers(&[(Q::Record(*store), 1), (Q::FewStores, 1)]) + lost(*store)
+                answers(&[(Q::Record(*store), 1), (Q::FewStores, 1)]) + asks_about_member_on(*store)
             }
             E::MaxReplicasSet(_) => answers(&[(Q::FewStores, 1)]),
             E::PdLeaderLost | E::PdLeaderElected => answers(&[(Q::Pd, 1)]),
@@ -118,16 +133,17 @@ impl Question {
                 answers(&[(Q::Member(*region, *store), 1), (Q::NoVoter(*region, *store), 1)])
             }
             E::MembershipChanged { region, changes, .. } => {
-                let has_no_voter = |on: StoreId| {
-                    region.peers.iter().all(|p| p.store != on || p.role == PeerRole::Learner)
+                let has_no_voter_on = |store: StoreId| {
+                    let mut peers = region.peers.iter();
+                    peers.all(|peer| peer.store != store || peer.role == PeerRole::Learner)
                 };
-                u8::from(matches!(self, Q::NoVoter(of, on)
-                    if of == region.id && !changes.is_empty() && has_no_voter(on)))
+                u8::from(matches!(self, Q::NoVoter(asked_region, store)
+                    if asked_region == region.id && !changes.is_empty() && has_no_voter_on(store)))
             }
             E::RegionsMerged { source, .. } => answers(&[(Q::NotInPd(*source), 1)]),
             E::RegionCacheReset => u8::from(matches!(self, Q::NotInPd(_))),
             E::HeartbeatRefused { region, .. } => answers(&[(Q::NotInPd(*region), 2)]),
-            // What left the member there answers better than what PD makes of it.
+            // The bug that left the member behind answers better than PD's reaction to it.
             E::LearnerSkipped { region, peer } | E::OrphanIgnored { region, peer } => {
                 answers(&[(Q::Member(*region, peer.store), 3), (Q::KeptRecord(peer.store), 2)])
             }
@@ -159,23 +175,25 @@ impl Question {
             }
             E::InvariantBroken(broken) => answers(&[(Q::Invariant(broken.invariant), 1)]),
 
-            // Nothing that the page shows is as it is because of another event alone.
+            // No other event answers a question by itself.
             _ => 0,
         }
     }
 }
 
-/// Where the store ended that became leader at `since`: it says nothing of its regions then.
-fn end_of_leader(events: &[Event], since: usize) -> Option<usize> {
-    let (E::BecameLeader { peer: Peer { store, .. }, .. } | E::ForceLeaderEntered { store, .. }) =
-        &events[since].kind
+/// If the event at `election_index` made a store the leader, the index of the first later event
+/// that stops or pauses that store. Such a store records no loss of leadership for its Regions.
+fn end_of_leader(events: &[Event], election_index: usize) -> Option<usize> {
+    let (E::BecameLeader { peer: Peer { store: leader, .. }, .. }
+    | E::ForceLeaderEntered { store: leader, .. }) = &events[election_index].kind
     else {
         return None;
     };
-    let is_end = |event: &Event| {
-        matches!(&event.kind, E::StoreStopped(ended)
-            | E::StorePaused(ended)
-            | E::StorePanicked { store: ended, .. } if ended == store)
+    let stops_leader = |event: &Event| {
+        matches!(&event.kind, E::StoreStopped(store)
+            | E::StorePaused(store)
+            | E::StorePanicked { store, .. } if store == leader)
     };
-    events[since..].iter().position(is_end).map(|after| since + after)
+    let offset = events[election_index..].iter().position(stops_leader)?;
+    Some(election_index + offset)
 }

@@ -1,5 +1,8 @@
-//! Why a command was refused: the question that finds the event that led to it, and what to know
-//! about it.
+//! Explains a refused command: the *Why?* question that leads to the cause of the refusal, and the
+//! hint that is shown below it.
+//!
+//! A hint has a fact (the rule that the command ran into), a command to type to learn more, or
+//! both. The strings here are keys of translated texts.
 
 use sim::config_fault::ConfigFault;
 use sim::fault::FaultRefusal;
@@ -14,12 +17,13 @@ use text::text;
 use super::Question;
 use crate::Lang;
 
-/// What to ask so that the causes of a refusal are shown. `None` if no event led to it.
+/// The *Why?* question that shows the causes of a refusal. `None` if no event led to the refusal.
 pub fn question(refusal: &Refusal, events: &[Event]) -> Option<Question> {
     let question = asked(refusal)?;
     question.answer(events).map(|_| question)
 }
 
+/// The question about the state that caused a refusal, whether or not an event answers it.
 fn asked(refusal: &Refusal) -> Option<Question> {
     use Refusal as R;
     Some(match refusal {
@@ -78,7 +82,8 @@ fn asked(refusal: &Refusal) -> Option<Question> {
     })
 }
 
-/// What has to become healthy before the command is accepted, if that is all it lacks.
+/// The part of the cluster that has to become healthy before the command is accepted, if its health
+/// is the only reason for the refusal.
 pub fn unhealthy(refusal: &Refusal) -> Option<Scope> {
     use Refusal as R;
     if let R::NoLeader(region)
@@ -90,17 +95,17 @@ pub fn unhealthy(refusal: &Refusal) -> Option<Scope> {
     None
 }
 
-/// What stands below a refusal, as the keys of its texts.
+/// The hint below a refusal, as the keys of its texts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Instead {
     /// The rule that the command ran into.
     pub fact: Option<&'static str>,
-    /// What to type to learn more. It is of use only where there is a console.
+    /// The command to type to learn more. It is shown only where there is a console.
     pub command: Option<&'static str>,
 }
 
 impl Instead {
-    /// The fact, and the command if the reader can type it.
+    /// The hint as text: the fact, followed by the command if the user has a console to type it in.
     pub fn text(self, has_console: bool, lang: Lang) -> String {
         let text = |key: Option<&'static str>| key.map_or("", |key| lang.text(key));
         let command = if has_console { text(self.command) } else { "" };
@@ -108,8 +113,8 @@ impl Instead {
     }
 }
 
-/// The hint for a wrong line with a punctuation mark of a Chinese keyboard. The mark looks almost
-/// right, and the tool's answer does not point at it.
+/// The hint for an invalid line that contains full-width punctuation, as a Chinese keyboard types
+/// it. Such a character looks almost right, and the tool's error message does not point at it.
 pub fn full_width(line: &str) -> Option<Instead> {
     let is_full_width =
         |c: char| matches!(c, '\u{ff01}'..='\u{ff5e}' | '、' | '。' | '‘' | '’' | '“' | '”');
@@ -120,7 +125,7 @@ fn fact(key: &'static str) -> Instead {
     Instead { fact: Some(key), command: None }
 }
 
-/// A sentence that only says what to type.
+/// A hint that only says which command to type.
 pub fn command(key: &'static str) -> Instead {
     Instead { fact: None, command: Some(key) }
 }
@@ -129,8 +134,8 @@ fn both(fact: &'static str, command: &'static str) -> Instead {
     Instead { fact: Some(fact), command: Some(command) }
 }
 
-/// What to know about it: a fact, or a command that shows one. What would fix it is looked for in a
-/// copy of the cluster, see [`unhealthy`].
+/// The hint to show below a refusal. It does not offer a fix: that is searched for in a copy of the
+/// cluster, see `unhealthy_scope`.
 pub fn right(refusal: &Refusal) -> Instead {
     use Refusal as R;
     match refusal {
@@ -213,6 +218,7 @@ pub fn right(refusal: &Refusal) -> Instead {
     }
 }
 
+/// The hint for a failed TiUP command.
 fn of_tiup(fault: &TiupFault) -> Instead {
     match fault {
         TiupFault::Unreachable(_) => {
@@ -232,6 +238,7 @@ fn of_tiup(fault: &TiupFault) -> Instead {
     }
 }
 
+/// The hint for a failed shell command on a host.
 fn of_host(fault: &HostFault) -> Instead {
     match fault {
         HostFault::Unknown(_) | HostFault::Ambiguous(_) | HostFault::AmbiguousDirectory(_) => {
@@ -246,6 +253,7 @@ fn of_host(fault: &HostFault) -> Instead {
     }
 }
 
+/// The hint for a refused change of PD's configuration, labels, schedulers or placement rules.
 fn of_config(fault: &ConfigFault) -> Instead {
     use ConfigFault as F;
     match fault {
@@ -271,6 +279,7 @@ fn of_config(fault: &ConfigFault) -> Instead {
     }
 }
 
+/// The hint for a refused SQL statement on a table, a schema or a placement policy.
 fn of_table(fault: &TableFault) -> Instead {
     match fault {
         TableFault::Exists(_)
@@ -289,6 +298,7 @@ fn of_table(fault: &TableFault) -> Instead {
     }
 }
 
+/// The hint for a failure that cannot be injected or ended as the user asked.
 fn of_fault(fault: &FaultRefusal) -> Instead {
     match fault {
         FaultRefusal::SameNodeOnBothSides(_) => fact("instead-two-groups"),
@@ -303,6 +313,7 @@ fn of_fault(fault: &FaultRefusal) -> Instead {
     }
 }
 
+/// The hint for a store that cannot be added or started.
 fn of_start(fault: &StartFault) -> Instead {
     match fault {
         StartFault::NoVoter { .. } => fact("instead-voter-needed"),
@@ -319,6 +330,7 @@ fn of_start(fault: &StartFault) -> Instead {
     }
 }
 
+/// The hint for a command that PD cannot carry out in its current state.
 fn of_pd(fault: PdFault) -> Instead {
     match fault {
         PdFault::NoLeader | PdFault::Stopped | PdFault::UnreachableFromTidb => {
@@ -337,10 +349,12 @@ fn of_pd(fault: PdFault) -> Instead {
     }
 }
 
-fn of_store(fault: StoreFault, gone: Instead) -> Instead {
+/// The hint for a refused `store delete` or `store cancel-delete`. The two differ only in the hint
+/// for a store that is already gone, which the caller passes as `hint_if_gone`.
+fn of_store(fault: StoreFault, hint_if_gone: Instead) -> Instead {
     match fault {
         StoreFault::NotFound => command("instead-list-stores"),
-        StoreFault::Removed | StoreFault::Destroyed => gone,
+        StoreFault::Removed | StoreFault::Destroyed => hint_if_gone,
         StoreFault::NotOffline => both("instead-only-offline", "instead-only-offline-command"),
         StoreFault::NotEnough { .. } => {
             both("instead-enough-stores", "instead-enough-stores-command")

@@ -1,4 +1,5 @@
-//! What is broken where a question is asked, so that a fix for it can be looked for.
+//! Finds the broken part of the cluster (a table, a Region or a store) behind a *Why?* question, so
+//! that the page can search for a fix.
 
 use sim::event::EventKind as E;
 use sim::health::{HealthIssue, Scope};
@@ -7,15 +8,15 @@ use sim::{Cluster, Event, EventId};
 use super::Question as Q;
 use super::{Question, index};
 
-/// What has to become healthy so that there is no reason to ask any longer. `None` if nothing is
-/// wrong with it now.
+/// The part of the cluster that `question` is about, if that part is unhealthy now.
 pub fn broken(question: Question, cluster: &Cluster) -> Option<Scope> {
     let scope = scope(question, cluster.events())?;
-    // What PD is at work on is no fault.
+    // A running operator is PD's normal work, and needs no fix.
     let is_fault = |issue: &HealthIssue| !matches!(issue, HealthIssue::OperatorUnderWay { .. });
     cluster.health_of(scope).iter().any(is_fault).then_some(scope)
 }
 
+/// The part of the cluster that a question is about. `None` if the question implies nothing to fix.
 fn scope(question: Question, events: &[Event]) -> Option<Scope> {
     Some(match question {
         Q::Event(event) => of_event(events, event)?,
@@ -32,7 +33,7 @@ fn scope(question: Question, events: &[Event]) -> Option<Scope> {
     })
 }
 
-/// Only events that tell of something broken ask for a fix.
+/// The part of the cluster that an event reports as broken. `None` if it reports no damage.
 fn of_event(events: &[Event], event: EventId) -> Option<Scope> {
     match &events.get(index(event))?.kind {
         E::TableNotReady { table, .. } | E::ReplicaChangeHeld { table, .. } => {

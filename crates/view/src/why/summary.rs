@@ -1,5 +1,6 @@
-//! The two plain sentences with which *Why?* begins: what is so, and its root cause. They name
-//! stores, Regions and tables, which the picture shows, but no peer, term or issue.
+//! The two plain sentences that begin a *Why?* answer: the state that was asked about, and its root
+//! cause. They name stores, Regions and tables, which the picture shows, but no peer, term or
+//! issue.
 
 use sim::command::MachineCommand;
 use sim::event::ResolveVerdict;
@@ -14,14 +15,14 @@ use crate::words::narration::{Names, blocked, describe};
 /// An answer for somebody who does not know TiKV's internals.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Summary {
-    /// What is so.
+    /// The state or event that was asked about.
     pub state: String,
     /// The bug that the chain of causes leads through, or else the command or event at its end.
     pub root: String,
 }
 
 impl Summary {
-    /// Sums up the path that answers a question.
+    /// Summarizes `path`, the chain of causes that answers `question`.
     pub fn of(
         question: Question,
         path: &Path,
@@ -29,11 +30,14 @@ impl Summary {
         names: &Names,
         lang: Lang,
     ) -> Summary {
-        let chain = Vec::from_iter(path.causes.iter().map(|cause| &events[index(cause.event)]));
-        let state = of_question(question, &chain[0].kind, lang)
-            .unwrap_or_else(|| of_event(chain[0], names, lang));
+        let chain: Vec<_> = path.causes.iter().map(|cause| &events[index(cause.event)]).collect();
+        let answer = chain[0];
+        let state = of_question(question, &answer.kind, lang)
+            .unwrap_or_else(|| of_event(answer, names, lang));
+
+        // A recovery bug on the chain counts as the root cause. Otherwise the chain's end does.
         let last = chain[chain.len() - 1];
-        let bug = chain.iter().find(|event| leaves_behind(&event.kind)).map(|event| &event.kind);
+        let bug = chain.iter().map(|event| &event.kind).find(|kind| leaves_behind(kind));
         let root = if let Some(E::OrphanIgnored { .. }) = bug {
             text!(lang, "why-root-destroyed-learner")
         } else if bug.is_some() {
@@ -49,7 +53,8 @@ impl Summary {
     }
 }
 
-/// What was asked about, where the event that answers it would say something else.
+/// States what `question` asks about, in the cases where the event that answers it describes
+/// something else, such as a store that stopped. `None` if that event's own clause fits.
 fn of_question(question: Question, answer: &E, lang: Lang) -> Option<String> {
     Some(match (question, answer) {
         (Question::Leader(_), E::BecameLeader { .. } | E::ForceLeaderEntered { .. }) => {
@@ -62,7 +67,7 @@ fn of_question(question: Question, answer: &E, lang: Lang) -> Option<String> {
     })
 }
 
-/// An event as a clause. Most are told plainly enough in the list of events.
+/// An event as a clause in plain words. Most events reuse their text from the list of events.
 fn of_event(event: &Event, names: &Names, lang: Lang) -> String {
     match &event.kind {
         E::LearnerSkipped { region, peer }
@@ -97,7 +102,7 @@ fn of_event(event: &Event, names: &Names, lang: Lang) -> String {
     }
 }
 
-/// A command as a clause: in words if a click can give it, and otherwise as it is typed.
+/// A command as a clause: in words if a button can issue it, and otherwise as it is typed.
 fn of_command(command: &Command, lang: Lang) -> String {
     let list = |ids: &[StoreId]| lang.list(&Vec::from_iter(ids.iter().map(StoreId::to_string)));
     match command {

@@ -23,6 +23,7 @@ pub fn minutes(ms: u64) -> String {
     }
 }
 
+/// Splits a duration into hours, minutes, seconds and milliseconds.
 fn parts(ms: u64) -> (u64, u64, u64, u64) {
     (ms / HOUR, ms % HOUR / MINUTE, ms % MINUTE / SECOND, ms % SECOND)
 }

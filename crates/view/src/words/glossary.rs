@@ -1,4 +1,4 @@
-//! What the terms on the screen mean.
+//! The glossary: the technical terms on the screen, and their meanings.
 
 use sim::sorted::Order;
 
@@ -6,10 +6,11 @@ use crate::Lang;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Entry {
-    /// How elements of the page refer to it.
+    /// The ID by which elements of the page refer to the entry.
     pub id: &'static str,
     /// The term itself; terms stay English.
     pub term: &'static str,
+    /// The text key of the meaning.
     key: &'static str,
 }
 
@@ -23,10 +24,10 @@ pub fn find(id: &str) -> Option<&'static Entry> {
     GLOSSARY.iter().find(|entry| entry.id == id)
 }
 
-/// The IDs of the terms that are RegionScope's own, and appear only in the lab.
+/// The IDs of RegionScope's own terms, which appear only in the lab (the page's full interface).
 const OF_THE_LAB: [&str; 4] = ["invariant", "fingerprint", "knob", "divergence"];
 
-/// The entries of a page's glossary, in its order.
+/// The glossary in alphabetical order. RegionScope's own terms are listed only in the lab.
 pub fn alphabetical(is_lab: bool) -> Vec<&'static Entry> {
     let is_listed = |entry: &&Entry| is_lab || !OF_THE_LAB.contains(&entry.id);
     let mut entries: Vec<&Entry> = GLOSSARY.iter().filter(is_listed).collect();

@@ -1,29 +1,31 @@
-//! The knobs as switches: each behaviour that differs by release, its values, and the pull request
-//! or version each comes from, in words.
+//! The texts for the behaviors that differ between releases: the question that each decides, a
+//! label for each of its values, and the issue, pull request or version that the value comes from.
 
 pub use sim::release::Knob;
 use sim::{Knobs, Release};
 
 use crate::Lang;
 
+/// The description of one value of a behavior.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct KnobValue {
-    /// A few words.
+    /// The value in a few words.
     pub label: &'static str,
-    /// Where the behaviour comes from.
+    /// The issue, pull request or version that the value comes from.
     pub source: &'static str,
 }
 
-/// What there is to say of one knob.
+/// The texts for one behavior.
 struct Words {
     knob: Knob,
-    /// The key of what it decides.
+    /// The text key of the question that the behavior decides.
     question: &'static str,
-    /// For each value the key of its name, or the name itself where it is no word, and the source.
+    /// Each value's label and source. A label is a text key, or a literal that needs no
+    /// translation.
     values: &'static [(&'static str, &'static str)],
 }
 
-/// What each knob decides, and its values from the oldest behaviour on.
+/// The texts for all behaviors. Each behavior's values are listed oldest first.
 const WORDS: [Words; Knob::ALL.len()] = [
     Words {
         knob: Knob::LearnersOnDemotion,
@@ -342,34 +344,39 @@ const WORDS: [Words; Knob::ALL.len()] = [
     },
 ];
 
-pub fn question(knob: Knob, lang: Lang) -> &'static str {
-    lang.text(words(knob).question)
+/// The question that a behavior decides.
+pub fn question(behavior: Knob, lang: Lang) -> &'static str {
+    lang.text(words(behavior).question)
 }
 
-/// Its values, oldest behaviour first: a few words each, and where it comes from.
-pub fn values(knob: Knob, lang: Lang) -> Vec<KnobValue> {
-    let value = |&(name, source)| KnobValue { label: lang.text(name), source };
-    words(knob).values.iter().map(value).collect()
+/// The label and the source of each value of a behavior, oldest first.
+pub fn values(behavior: Knob, lang: Lang) -> Vec<KnobValue> {
+    let describe = |&(label_key, source)| KnobValue { label: lang.text(label_key), source };
+    words(behavior).values.iter().map(describe).collect()
 }
 
-/// The pull request that lies between two values of a knob, if it is known, and the one of the two
-/// values that has it.
-pub fn pull_request(knob: Knob, one: usize, other: usize) -> Option<(&'static str, usize)> {
-    // The source of a value with a bug is the bug's report. Mostly that is the earlier value.
+/// The pull request that makes the difference between two values of a behavior, given as indexes.
+/// Returns it with the index of the value that it introduced, or `None` if none is known.
+pub fn pull_request(behavior: Knob, first: usize, second: usize) -> Option<(&'static str, usize)> {
+    // The source of a buggy value is the bug report, and that of a fixed value is the pull request.
+    // The fixed value is usually the later one, except in these regressions.
     const REGRESSIONS: [Knob; 3] = [Knob::SnapshotCancel, Knob::RestartLabels, Knob::SecondOrphan];
+    // These sources of later values are bug reports too.
     const LATER_REPORTS: [&str; 3] = ["pd#6690", "pd#5279", "tikv#18440, proposed"];
-    let value = if REGRESSIONS.contains(&knob) { one.min(other) } else { one.max(other) };
-    let (_, source) = words(knob).values[value];
-    (source.contains('#') && !LATER_REPORTS.contains(&source)).then_some((source, value))
+
+    let index = if REGRESSIONS.contains(&behavior) { first.min(second) } else { first.max(second) };
+    let (_, source) = words(behavior).values[index];
+    let is_pull_request = source.contains('#') && !LATER_REPORTS.contains(&source);
+    is_pull_request.then_some((source, index))
 }
 
-fn words(knob: Knob) -> &'static Words {
-    WORDS.iter().find(|words| words.knob == knob).expect("every knob has words, a test says")
+fn words(behavior: Knob) -> &'static Words {
+    WORDS.iter().find(|texts| texts.knob == behavior).expect("every knob has words, a test says")
 }
 
-/// The release that behaves so, if one does.
-pub fn release_of(knobs: &Knobs) -> Option<Release> {
-    Release::ALL.into_iter().find(|release| release.knobs() == *knobs)
+/// The first release that has exactly these behaviors, if any does.
+pub fn release_of(behaviors: &Knobs) -> Option<Release> {
+    Release::ALL.into_iter().find(|release| release.knobs() == *behaviors)
 }
 
 #[cfg(test)]

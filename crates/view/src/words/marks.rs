@@ -1,13 +1,13 @@
-//! The words of the region graph.
+//! The names of store faults and Region flags, as the picture shows them.
 
 use text::roughly;
 
 use crate::Lang;
 use crate::state::marks::{State, StoreMark};
 
-/// What a store's mark means, with its size.
-pub fn store_mark(mark: StoreMark, lang: Lang) -> String {
-    let word = match mark {
+/// The name of a store's fault. A slow disk and a wrong clock also show by how much.
+pub fn store_mark(fault: StoreMark, lang: Lang) -> String {
+    let name = lang.text(match fault {
         StoreMark::WaitsForPd => "store-mark-waits",
         StoreMark::Unmounted => "store-mark-unmounted",
         StoreMark::Paused => "store-mark-paused",
@@ -16,24 +16,23 @@ pub fn store_mark(mark: StoreMark, lang: Lang) -> String {
         StoreMark::SlowDisk(_) => "store-mark-slow-disk",
         StoreMark::Disturbed => "store-mark-disturbed",
         StoreMark::ClockOff(_) => "store-mark-clock",
-    };
-    let word = lang.text(word);
-    match mark {
-        StoreMark::SlowDisk(ms) => format!("{word} (+{ms} ms)"),
-        StoreMark::ClockOff(ms) if ms < 0 => format!("{word} (−{})", roughly(ms.unsigned_abs())),
-        StoreMark::ClockOff(ms) => format!("{word} (+{})", roughly(ms.unsigned_abs())),
+    });
+    match fault {
+        StoreMark::SlowDisk(ms) => format!("{name} (+{ms} ms)"),
+        StoreMark::ClockOff(ms) if ms < 0 => format!("{name} (−{})", roughly(ms.unsigned_abs())),
+        StoreMark::ClockOff(ms) => format!("{name} (+{})", roughly(ms.unsigned_abs())),
         StoreMark::WaitsForPd
         | StoreMark::Unmounted
         | StoreMark::Paused
         | StoreMark::Cut
         | StoreMark::HeldApplier
-        | StoreMark::Disturbed => word.to_owned(),
+        | StoreMark::Disturbed => name.to_owned(),
     }
 }
 
-/// The name of a region's state.
-pub fn state(state: State, lang: Lang) -> &'static str {
-    lang.text(match state {
+/// The name of a Region's flag.
+pub fn state(flag: State, lang: Lang) -> &'static str {
+    lang.text(match flag {
         State::Leaderless => "region-leaderless",
         State::Dead => "region-dead",
         State::Short => "region-short",

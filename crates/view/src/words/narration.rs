@@ -1,4 +1,4 @@
-//! Events as sentences, and how much each event matters to someone who watches the cluster.
+//! Describes the simulation's events in one sentence each, and rates their importance.
 
 mod significance;
 
@@ -19,13 +19,14 @@ use crate::state::cluster_view::TableRow;
 
 pub use significance::{Failure, Importance, Significance, significance};
 
+/// An event's description, with the event's importance.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sentence {
     pub text: String,
     pub importance: Importance,
 }
 
-/// The names of tables; events have only their ids.
+/// The names of tables by their IDs, because events have only the IDs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Names {
     tables: SortedMap<TableId, Rc<str>>,
@@ -44,7 +45,7 @@ impl Names {
         Names { tables: SortedMap::from_iter(tables) }
     }
 
-    /// The name of a table, or its id if it was dropped.
+    /// The name of a table, or its ID if the table was dropped.
     pub fn table(&self, id: TableId, lang: Lang) -> String {
         let unnamed = || text!(lang, "unnamed-table", id);
         self.tables.get(&id).map_or_else(unnamed, |name| name.to_string())
@@ -56,6 +57,7 @@ pub fn describe(event: &Event, names: &Names, lang: Lang) -> Sentence {
     Sentence { text, importance: significance(&event.kind).importance }
 }
 
+/// The sentence for an event in the list of events.
 fn sentence(kind: &E, names: &Names, lang: Lang) -> String {
     match kind {
         E::Commanded(command) => commands::sentence(command, lang),
@@ -89,7 +91,8 @@ fn sentence(kind: &E, names: &Names, lang: Lang) -> String {
             text!(lang, "event-members-changed", region = region.id, changes)
         }
         E::RegionSplit { region, new, .. } => {
-            let (count, new) = (new.len(), joined(new.iter().map(|region| region.id)));
+            let count = new.len();
+            let new = joined(new.iter().map(|region| region.id));
             text!(lang, "event-region-split", region = region.id, count, new)
         }
         E::MergePrepared { region, target, .. } => {
@@ -168,9 +171,10 @@ fn sentence(kind: &E, names: &Names, lang: Lang) -> String {
         E::StoreRegistered(store) => text!(lang, "event-store-registered", store),
         E::DiskUsageChanged { store, space, .. } => {
             let percent = space.used_percent();
-            match space.usage() == sim::disk::DiskUsage::Normal {
-                true => text!(lang, "event-disk-normal", store, percent),
-                false => text!(lang, "event-disk-full", store, percent),
+            if space.usage() == sim::disk::DiskUsage::Normal {
+                text!(lang, "event-disk-normal", store, percent)
+            } else {
+                text!(lang, "event-disk-full", store, percent)
             }
         }
         E::OperatorNotSent { region, store } => {
@@ -199,8 +203,7 @@ fn sentence(kind: &E, names: &Names, lang: Lang) -> String {
             text!(lang, "event-peer-down", region, peer = peer.id, store = peer.store)
         }
         E::OperatorCreated { region, name, steps } => {
-            let (name, steps) = (name.name(), joined(steps));
-            text!(lang, "event-operator-created", region, name, steps)
+            text!(lang, "event-operator-created", region, name = name.name(), steps = joined(steps))
         }
         E::OperatorEnded { region, name, status } => {
             let status = lang.text(match status {
@@ -213,8 +216,8 @@ fn sentence(kind: &E, names: &Names, lang: Lang) -> String {
             text!(lang, "event-operator-ended", region, name = name.name(), status)
         }
         E::RepairBlocked { region, peer, why } => {
-            let (peer, store, reason) = (peer.id, peer.store, blocked(*why, lang));
-            text!(lang, "event-repair-blocked", region, peer, store, reason)
+            let reason = blocked(*why, lang);
+            text!(lang, "event-repair-blocked", region, peer = peer.id, store = peer.store, reason)
         }
         E::RepairUnblocked(region) => text!(lang, "event-repair-unblocked", region),
         E::RecoveryStage { stage: entered, .. } => {
@@ -278,7 +281,8 @@ fn sentence(kind: &E, names: &Names, lang: Lang) -> String {
             text!(lang, "event-table-available", table = names.table(*table, lang))
         }
         E::TableNotReady { table, progress_bp, missing, .. } => {
-            let (table, percent) = (names.table(*table, lang), progress_bp / 100);
+            let table = names.table(*table, lang);
+            let percent = progress_bp / 100;
             text!(lang, "event-table-not-ready", table, percent, missing = missing.len())
         }
         E::TiupEnded { action, error: None } => text!(lang, "event-tiup-finished", action),
@@ -289,8 +293,10 @@ fn sentence(kind: &E, names: &Names, lang: Lang) -> String {
     }
 }
 
+/// Describes one change of a membership change.
 fn member_change(change: &PeerChange, lang: Lang) -> String {
-    let (peer, store) = (change.peer().id, change.peer().store);
+    let peer = change.peer().id;
+    let store = change.peer().store;
     match change {
         PeerChange::AddVoter(_) => text!(lang, "member-to-voter", peer, store),
         PeerChange::AddLearner(_) => text!(lang, "member-to-learner", peer, store),
@@ -303,9 +309,9 @@ fn joined(parts: impl IntoIterator<Item: Display>) -> String {
     parts.join(", ")
 }
 
-/// Why PD cannot repair a region.
-pub fn blocked(why: BlockedReason, lang: Lang) -> &'static str {
-    lang.text(match why {
+/// Describes why PD cannot repair a Region.
+pub fn blocked(reason: BlockedReason, lang: Lang) -> &'static str {
+    lang.text(match reason {
         BlockedReason::PeerDownStoreUp => "blocked-store-up",
         BlockedReason::NoStoreToReplace => "blocked-no-store-to-replace",
         BlockedReason::NoStoreToAdd => "blocked-no-store-to-add",
@@ -313,15 +319,16 @@ pub fn blocked(why: BlockedReason, lang: Lang) -> &'static str {
     })
 }
 
-/// What a cluster with these knobs does with a learner that another cluster left behind.
-pub fn describe_fixed(other: &E, knobs: &Knobs, lang: Lang) -> Option<String> {
-    if let E::OrphanIgnored { region, peer } = other
-        && knobs.orphaned_peers == OrphanedPeers::List
+/// Given an event in which a buggy cluster left a learner behind, describes what a cluster with
+/// `behaviors` does instead. `None` for other events, or if `behaviors` lack the fix as well.
+pub fn describe_fixed(buggy_event: &E, behaviors: &Knobs, lang: Lang) -> Option<String> {
+    if let E::OrphanIgnored { region, peer } = buggy_event
+        && behaviors.orphaned_peers == OrphanedPeers::List
     {
         return Some(text!(lang, "event-orphan-listed", region, peer = peer.id));
     }
-    if let E::LearnerSkipped { region, peer } = other
-        && knobs.learners_on_demotion == LearnersOnDemotion::Remove
+    if let E::LearnerSkipped { region, peer } = buggy_event
+        && behaviors.learners_on_demotion == LearnersOnDemotion::Remove
     {
         let (peer, store) = (peer.id, peer.store);
         return Some(text!(lang, "event-learner-removed", region, peer, store));

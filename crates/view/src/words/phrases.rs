@@ -1,4 +1,4 @@
-//! Short texts with numbers in them.
+//! Short texts for goals, client statistics, address lookups, stores and replicas.
 
 use commands::{Bound, Measure};
 use sim::ClientStats;
@@ -12,7 +12,7 @@ use crate::Lang;
 use crate::state::cluster_view::{Cell, Condition, Lane, Process, Shape, Standing};
 pub use crate::words::narration::{blocked, stage};
 
-/// What a reader is asked to reach.
+/// Describes a goal for the user: that `condition` holds or, if `holds` is false, that it does not.
 pub fn goal(condition: &commands::Condition, holds: bool, lang: Lang) -> String {
     use commands::Condition::{
         Alert, AllLed, Available, Blacklisted, DeadPeers, Disconnected, Down, FailedResolves,
@@ -65,6 +65,7 @@ pub fn goal(condition: &commands::Condition, holds: bool, lang: Lang) -> String 
     }
 }
 
+/// Describes the goal that a measured number, such as a store's leader count, is within `bound`.
 fn bounded(measure: &Measure, bound: Bound, lang: Lang) -> String {
     let bound = match bound {
         Bound::AtLeast(count) => text!(lang, "goal-at-least", count),
@@ -90,23 +91,12 @@ fn bounded(measure: &Measure, bound: Bound, lang: Lang) -> String {
     }
 }
 
-/// What clients get: `writes: 540 succeeded, 12 NotLeader · 3 lost writes`. Empty where no client
-/// has sent a request.
+/// Summarizes the clients' requests, such as `writes: 540 succeeded, 12 NotLeader · 3 lost writes`.
+/// Empty if no client has sent a request.
 pub fn clients(stats: &ClientStats, lang: Lang) -> String {
     let mut parts = Vec::new();
     for kind in RequestKind::ALL {
-        let mut counts: Vec<String> = RequestOutcome::ALL
-            .iter()
-            .map(|outcome| (outcome, stats.total(kind, *outcome)))
-            .filter(|(_, count)| 0 < *count)
-            .map(|(outcome, count)| match outcome {
-                RequestOutcome::Answered => text!(lang, "clients-succeeded", count),
-                _ => format!("{count} {}", outcome.name()),
-            })
-            .collect();
-        for (_, error, count) in stats.errors().filter(|(of, ..)| *of == kind) {
-            counts.push(text!(lang, "clients-failed", count, code = error.code().to_string()));
-        }
+        let counts = outcome_counts(stats, kind, lang);
         if !counts.is_empty() {
             let counts = counts.join(", ");
             parts.push(match kind {
@@ -115,18 +105,38 @@ pub fn clients(stats: &ClientStats, lang: Lang) -> String {
             });
         }
     }
-    if 0 < stats.lost() {
+    if stats.lost() > 0 {
         parts.push(text!(lang, "headline-lost-writes", count = stats.lost()));
     }
+
+    let answered = stats.queries_answered();
     let refused: u64 = stats.queries_refused().map(|(_, _, count)| count).sum();
-    if 0 < stats.queries_answered() + refused {
-        let answered = stats.queries_answered();
+    if answered + refused > 0 {
         parts.push(text!(lang, "clients-queries", answered, refused));
     }
     parts.join(" · ")
 }
 
-/// `… repeats every 5 s (212 more)`.
+/// A text such as `12 NotLeader` for each outcome and each error that requests of `kind` have had.
+fn outcome_counts(stats: &ClientStats, kind: RequestKind, lang: Lang) -> Vec<String> {
+    let mut counts = Vec::new();
+    for outcome in RequestOutcome::ALL {
+        let count = stats.total(kind, *outcome);
+        if count == 0 {
+            continue;
+        }
+        counts.push(match outcome {
+            RequestOutcome::Answered => text!(lang, "clients-succeeded", count),
+            _ => format!("{count} {}", outcome.name()),
+        });
+    }
+    for (_, error, count) in stats.errors().filter(|(error_kind, ..)| *error_kind == kind) {
+        counts.push(text!(lang, "clients-failed", count, code = error.code().to_string()));
+    }
+    counts
+}
+
+/// The note on a log line that repeats, such as `… repeats every 5 s (212 more)`.
 pub fn repeats(more: u64, interval_ms: u64, lang: Lang) -> String {
     text!(lang, "log-repeats", interval = roughly((interval_ms + 500).max(1_000)), more)
 }
@@ -146,19 +156,20 @@ pub fn resolve_error(error: Option<GetStoreError>, lang: Lang) -> &'static str {
     }
 }
 
-/// What stands under a lane's number: the product, or why the store is not there.
-pub fn lane(lane: &Lane, lang: Lang) -> &'static str {
-    match (lane.process, lane.standing) {
-        (Process::Running, Standing::Known(StoreStatus::Up)) => lane.engine.name(),
+/// The caption below a store's ID: its engine if it is running and Up, and otherwise its state.
+pub fn lane(store: &Lane, lang: Lang) -> &'static str {
+    match (store.process, store.standing) {
+        (Process::Running, Standing::Known(StoreStatus::Up)) => store.engine.name(),
         (Process::Stopped, Standing::Known(StoreStatus::Up)) => lang.text("store-is-stopped"),
         (_, Standing::Unknown) => lang.text("store-is-erased"),
         (_, Standing::Known(status)) => status.name(),
     }
 }
 
-/// A cell of the matrix in words, for the table: `leader`, `learner, dead: erased`.
+/// A replica's role and condition in words, such as `leader` or `learner, dead: erased`. Empty for
+/// an empty cell of the matrix.
 pub fn cell(cell: &Cell, lang: Lang) -> String {
-    let shape = match cell.shape {
+    let role_key = match cell.shape {
         Shape::Empty => return String::new(),
         Shape::Leader => "peer-leader",
         Shape::ForceLeader => "peer-force-leader",
@@ -168,10 +179,10 @@ pub fn cell(cell: &Cell, lang: Lang) -> String {
         Shape::Stray => "peer-stray",
         Shape::Tombstone => "peer-tombstone",
     };
-    let shape = lang.text(shape);
+    let role = lang.text(role_key);
     match condition(cell.condition, lang) {
-        "" => shape.to_owned(),
-        condition => format!("{shape}, {condition}"),
+        "" => role.to_owned(),
+        condition => format!("{role}, {condition}"),
     }
 }
 

@@ -1,4 +1,5 @@
-//! The cards of real commands: one at the end of each lesson, and all of them on a page to print.
+//! Command cards: cheat sheets with a lesson's real commands and their meanings. Each lesson ends
+//! with its card, and one printable page has all of them.
 
 use course::Card;
 use yew::{Html, html};
@@ -8,10 +9,11 @@ use crate::components::with_code;
 use crate::effects::screen;
 use crate::model::Model;
 
-/// The card of the open lesson, with the way to the others.
+/// The open lesson's card. In a course, it links to the page with all cards.
 pub(in crate::components) fn own_card(model: &Model) -> Html {
-    let (lang, card) = (model.lang, Card::of(model.run().scenario()));
-    let is_in_course = model.classroom.sitting().is_some_and(|sitting| sitting.key.is_some());
+    let lang = model.lang;
+    let card = Card::of(model.run().scenario());
+    let is_in_course = model.classroom.sitting().is_some_and(|lesson| lesson.key.is_some());
     html! {
         if !card.commands.is_empty() {
             <section class="command-card" data-testid="command-card">
@@ -27,6 +29,7 @@ pub(in crate::components) fn own_card(model: &Model) -> Html {
     }
 }
 
+/// The printable page with all cards that have commands, each numbered like its lesson.
 pub(super) fn page(model: &Model, cards: &[Card]) -> Html {
     let lang = model.lang;
     let numbered = (1..).zip(cards).filter(|(_, card)| !card.commands.is_empty());

@@ -1,4 +1,4 @@
-//! The checklist before an unsafe recovery.
+//! The checklist that a learner must tick before a lesson accepts an unsafe recovery.
 
 use yew::{Callback, Html, html};
 
@@ -7,7 +7,7 @@ use crate::model::classroom::checklist::{CHECKLIST, Checklist, ITEMS};
 use crate::model::classroom::lesson::LessonMsg;
 use crate::model::{Model, Msg};
 
-/// Its items. After a command was held back, it also says that the command can be given again.
+/// The items to tick. If a command was held back and all are ticked, says that it can be repeated.
 pub(super) fn checklist(model: &Model, checklist: Checklist, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let is_released = checklist.is_asked && !checklist.ticked.contains(&false);

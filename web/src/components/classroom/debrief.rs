@@ -1,4 +1,5 @@
-//! The debrief of a drill: the verdict with its reasons, each command, and the known solutions.
+//! The debrief after an on-call drill: the verdict with its reasons, a review of each of the
+//! learner's commands, and the known solutions.
 
 use course::drill::{Mark, Number, Review, Reviewed};
 use course::{Debrief, Score};
@@ -11,28 +12,31 @@ use crate::components::{sends, with_code};
 use crate::model::classroom::drill::DrillMsg;
 use crate::model::{Model, Msg};
 
+/// The whole debrief of the drill `key`, ending with "Hand in" and a link to the next drill.
 pub(super) fn debrief(
     model: &Model,
-    number: Number,
+    key: Number,
     debrief: &Debrief,
     review: &Review,
     send: &Callback<Msg>,
 ) -> Html {
     let lang = model.lang;
-    let (class, verdict) = match (debrief.is_passed(), model.classroom.is_assisted(&model.exercise))
-    {
+    let is_assisted = model.classroom.is_assisted(&model.exercise);
+    let (class, verdict) = match (debrief.is_passed(), is_assisted) {
         (true, false) if debrief.warning.is_some() => ("open", "oncall-warned"),
         (true, false) => ("met", "oncall-passed"),
         (true, true) => ("open", "oncall-assisted"),
         (false, _) => ("bad", "oncall-failed"),
     };
-    let line = |is_good: bool, shown: &str| {
+
+    let line = |is_good: bool, text: &str| {
         html! {
             <p class={classes!("answered", is_good.then_some("met"))}>
-                <b aria-hidden="true">{ if is_good { "✓" } else { "✗" } }</b>{ with_code(shown) }
+                <b aria-hidden="true">{ if is_good { "✓" } else { "✗" } }</b>{ with_code(text) }
             </p>
         }
     };
+    // Naming the cause and repairing it are judged separately. Each shows its flaw, or praise.
     let findings =
         [(&debrief.flaw_of_cause, "oncall-named"), (&debrief.flaw_of_repair, "oncall-repaired")];
     html! {
@@ -58,9 +62,9 @@ pub(super) fn debrief(
             <h2>{ with_code(debrief.cause.get(lang)) }</h2>
             <p>{ with_code(debrief.explanation.get(lang)) }</p>
             { scores(model, debrief) }
-            { for debrief.solutions.iter().enumerate().map(|(at, (text, lines))| html! {
+            { for debrief.solutions.iter().enumerate().map(|(index, (text, lines))| html! {
                 <>
-                    <h2>{ lang.text(if at == 0 { "oncall-known" } else { "oncall-other" }) }</h2>
+                    <h2>{ lang.text(if index == 0 { "oncall-known" } else { "oncall-other" }) }</h2>
                     <p>{ with_code(text.get(lang)) }</p>
                     <pre>{ lines.join("\n") }</pre>
                 </>
@@ -68,7 +72,7 @@ pub(super) fn debrief(
             { hand_in(model, send) }
             if has_site(model) {
                 <div class="in-sight">
-                    <a class="go-on" href={number.next(model.classroom.memory.seed).query()}>
+                    <a class="go-on" href={key.next(model.classroom.memory.seed).query()}>
                         { lang.text("oncall-next") }
                     </a>
                 </div>
@@ -77,28 +81,29 @@ pub(super) fn debrief(
     }
 }
 
-/// A command with its mark, and the button that replays the run from there.
+/// A command of the learner's with its rating and harms, and a button that replays the run from
+/// there. `is_review_done` is false while commands are still being rated.
 fn reviewed(
     model: &Model,
     command: &Reviewed,
     debrief: &Debrief,
-    is_done: bool,
+    is_review_done: bool,
     send: &Callback<Msg>,
 ) -> Html {
     let lang = model.lang;
-    let (class, mark) = match command.mark {
+    let (class, rating_key) = match command.mark {
         Mark::Useful => ("met", "oncall-useful"),
         Mark::Needless => ("mute", "oncall-needless"),
         Mark::Harmful => ("bad", "oncall-harmful"),
         Mark::Refused => ("mute", "oncall-refused"),
-        Mark::Unknown if is_done => ("mute", "class-not-checked"),
+        Mark::Unknown if is_review_done => ("mute", "class-not-checked"),
         Mark::Unknown => ("mute", "editor-checking"),
     };
-    // The verdict above has told the first harm.
+    // The verdict above already names the first harm.
     let harms = command.harms.iter().filter(|harm| debrief.flaw_of_repair.as_ref() != Some(harm));
     html! {
         <li>
-            <strong {class}>{ lang.text(mark) }</strong>
+            <strong {class}>{ lang.text(rating_key) }</strong>
             <button type="button" class="screen-link"
                 onclick={sends(send, DrillMsg::Replay(command.at).into())}>
                 { text::text!(lang, "oncall-replay", time = minutes(command.at.0)) }
@@ -112,6 +117,7 @@ fn reviewed(
     }
 }
 
+/// The learner's downtime, lost writes, commands and time, beside those of the known solution.
 fn scores(model: &Model, debrief: &Debrief) -> Html {
     let lang = model.lang;
     let row = |key: &'static str, cell: &dyn Fn(&Score) -> String| {

@@ -1,5 +1,7 @@
-//! The panel of an on-call drill, and the terminal that takes the place of the picture.
+//! An on-call drill: the learner gets a ticket, names the cause and repairs the cluster without
+//! seeing its picture. This file has the drill's panel, and the terminal that replaces the picture.
 
+use scenario::Attempt;
 use yew::{Callback, Html, classes, html};
 
 use super::debrief::debrief;
@@ -15,33 +17,34 @@ use crate::model::classroom::drill::{DrillMsg, OnCall, Opening, PARTITION};
 use crate::model::classroom::lesson::STAGE;
 use crate::model::{Model, Msg};
 
-/// The ticket, and then the work or the debrief.
-pub(super) fn panel(model: &Model, on_call: &OnCall, send: &Callback<Msg>) -> Html {
+/// The drill's panel: the ticket with the controls of the attempt, or afterwards the debrief.
+pub(super) fn panel(model: &Model, state: &OnCall, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
-    let Some(exercise) = &on_call.drill.scenario.exercise else { return Html::default() };
-    let is_attempted = on_call.debrief.is_some() || model.run().is_repair_begun();
-    let restart = if is_attempted { "oncall-restart-counts" } else { "oncall-restart" };
+    let Some(exercise) = &state.drill.scenario.exercise else { return Html::default() };
+    let is_attempted = state.debrief.is_some() || model.run().is_repair_begun();
+    // Once the learner has changed the cluster, a restart counts as another attempt.
+    let restart_key = if is_attempted { "oncall-restart-counts" } else { "oncall-restart" };
     html! {
         <aside class="lesson drill" aria-labelledby="course-title" data-testid="lesson">
-            <p class="kicker">{ on_call.drill.number.name(lang) }</p>
+            <p class="kicker">{ state.drill.number.name(lang) }</p>
             <h1 id="course-title" tabindex="-1">{ with_code(exercise.title.get(lang)) }</h1>
             { problem(model, send) }
             { earlier_run(model) }
             <div id={STAGE} class="stage" tabindex="-1">
-                if let Some((result, review)) = &on_call.debrief {
-                    { debrief(model, on_call.drill.number, result, review, send) }
+                if let Some((result, review)) = &state.debrief {
+                    { debrief(model, state.drill.number, result, review, send) }
                 } else {
-                    { opening(model, &on_call.opening) }
+                    { opening(model, &state.opening) }
                     <p>{ with_code(exercise.text.get(lang)) }</p>
                     <p>{ with_code(lang.text("oncall-means")) }</p>
-                    { work(model, on_call, send) }
+                    { work(model, state, send) }
                 }
             </div>
             <footer>
                 { learner(model, send) }
                 <button type="button" class="screen-link" data-testid="restart-drill"
                     onclick={sends(send, DrillMsg::Restart.into())}>
-                    { lang.text(restart) }
+                    { lang.text(restart_key) }
                 </button>
                 { glossary(model) }
                 { all_lessons(model) }
@@ -50,13 +53,14 @@ pub(super) fn panel(model: &Model, on_call: &OnCall, send: &Callback<Msg>) -> Ht
     }
 }
 
+/// The symptoms in the ticket: the most severe alert with the number of others, and a pasted query.
 fn opening(model: &Model, Opening { alerts, pasted }: &Opening) -> Html {
     html! {
         <div class="opening" data-testid="opening">
-            if let Some(gravest) = alerts.first() {
+            if let Some(most_severe) = alerts.first() {
                 <p>
                     <strong>{ model.lang.text("oncall-alert") }</strong>{ " " }
-                    <code>{ *gravest }</code>
+                    <code>{ *most_severe }</code>
                     if 1 < alerts.len() { { format!(" +{}", alerts.len() - 1) } }
                 </p>
             }
@@ -67,25 +71,23 @@ fn opening(model: &Model, Opening { alerts, pasted }: &Opening) -> Html {
     }
 }
 
-fn work(model: &Model, on_call: &OnCall, send: &Callback<Msg>) -> Html {
-    let (lang, run) = (model.lang, model.run());
+/// The state of the learner's attempt and what to do next, with the hints, the choice of the cause,
+/// and the button that finishes the drill or gives up.
+fn work(model: &Model, state: &OnCall, send: &Callback<Msg>) -> Html {
+    let lang = model.lang;
+    let run = model.run();
     let Some(attempt) = model.attempt() else {
         return html! { <p class="mute">{ lang.text("replaying") }</p> };
     };
-    let (is_solved, is_named) = (attempt.is_solved(), run.named_cause().is_some());
-    let (class, state) = if is_solved {
-        ("met", "oncall-resolved")
-    } else if attempt.is_met() {
-        ("open", "lesson-holding")
-    } else if attempt.is_lost() || !attempt.met.contains(&false) {
-        ("bad", "oncall-harmed")
-    } else {
-        ("bad", "oncall-firing")
-    };
-    let has_reason = !is_solved && !attempt.is_met() && run.is_repair_begun();
-    let reason = if has_reason { course::flaw_of_repair(run) } else { None };
-    let is_over = attempt.is_lost() || is_solved && is_named;
-    let next = match (is_over, is_named) {
+
+    let is_solved = attempt.is_solved();
+    let (class, alarm_key) = alarm_class_and_key(&attempt);
+    let has_failed_repair = !is_solved && !attempt.is_met() && run.is_repair_begun();
+    let reason = if has_failed_repair { course::flaw_of_repair(run) } else { None };
+
+    let has_named_cause = run.named_cause().is_some();
+    let is_over = attempt.is_lost() || (is_solved && has_named_cause);
+    let next_key = match (is_over, has_named_cause) {
         (true, _) => "oncall-next-debrief",
         (false, true) if attempt.is_met() => "oncall-next-wait",
         (false, true) if run.named_cause() == Some(PARTITION) => "oncall-no-heal",
@@ -103,13 +105,15 @@ fn work(model: &Model, on_call: &OnCall, send: &Callback<Msg>) -> Html {
             <div class="in-sight">
                 <div class="turn">{ hints(model, &attempt) }</div>
                 <div role="status">
-                    <p class={classes!("alarm", class)} data-testid="alarm">{ lang.text(state) }</p>
+                    <p class={classes!("alarm", class)} data-testid="alarm">
+                        { lang.text(alarm_key) }
+                    </p>
                     if let Some(reason) = reason {
                         <p class="reason">{ with_code(reason.get(lang)) }</p>
                     }
-                    <p class="what-next">{ with_code(lang.text(next)) }</p>
+                    <p class="what-next">{ with_code(lang.text(next_key)) }</p>
                 </div>
-                { causes(model, &on_call.causes, |id| DrillMsg::Name(id).into(), send) }
+                { causes(model, &state.causes, |id| DrillMsg::Name(id).into(), send) }
                 <div class="button-row">
                     { hint_button(model, &attempt, send) }
                     <button type="button" class={classes!(is_over.then_some("primary"))}
@@ -122,19 +126,37 @@ fn work(model: &Model, on_call: &OnCall, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The choice of the cause, which the first change of the cluster makes final.
+/// The CSS class and the text key of the line that says whether the incident is resolved.
+fn alarm_class_and_key(attempt: &Attempt) -> (&'static str, &'static str) {
+    let are_goals_reached = !attempt.met.contains(&false);
+    if attempt.is_solved() {
+        ("met", "oncall-resolved")
+    } else if attempt.is_met() {
+        ("open", "lesson-holding")
+    } else if attempt.is_lost() || are_goals_reached {
+        ("bad", "oncall-harmed")
+    } else {
+        ("bad", "oncall-firing")
+    }
+}
+
+/// The dropdown in which the learner names the cause. `to_msg` makes the message for a cause's ID.
+/// The choice is final once the learner has changed the cluster.
 pub(super) fn causes(
     model: &Model,
     causes: &[(&'static str, scenario::Text)],
-    name: fn(&'static str) -> Msg,
+    to_msg: fn(&'static str) -> Msg,
     send: &Callback<Msg>,
 ) -> Html {
-    let (lang, run) = (model.lang, model.run());
+    let lang = model.lang;
+    let run = model.run();
     let label = lang.text("oncall-cause");
     let named = causes.iter().map(|(id, _)| *id).find(|id| run.named_cause() == Some(id));
+
+    // Until a cause is named, the label is the first option.
     let mut choices = if named.is_none() { vec![(None, label.to_owned())] } else { Vec::new() };
     choices.extend(causes.iter().map(|(id, title)| (Some(*id), title.get(lang).into())));
-    let choose = when(send, move |id: Option<&'static str>| id.map(name));
+    let choose = when(send, move |id: Option<&'static str>| id.map(to_msg));
     html! {
         <fieldset disabled={run.is_repair_begun()}>
             { select("cause", label, choices, &named, choose) }
@@ -142,7 +164,7 @@ pub(super) fn causes(
     }
 }
 
-/// The desk of an operator on call: the monitoring, the tools, the logs and a clock.
+/// What an operator on call can see: the monitoring, the logs, the console and a clock.
 pub(in crate::components) fn terminal(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <main class="terminal" data-testid="terminal">

@@ -1,4 +1,5 @@
-//! The author's page: the form or the text, its problems and its results, beside the preview.
+//! The lesson editor. An author edits a lesson as a form or as the text of its scenario file,
+//! beside a preview. The page lists the lesson's problems, and offers ways to check and share it.
 
 use text::{Lang, text};
 use yew::{Callback, Event, Html, InputEvent, classes, html};
@@ -10,8 +11,11 @@ use crate::effects::{self, share as files};
 use crate::model::classroom::editor::{Checked, Editor, EditorMsg, Parsed, Source};
 use crate::model::{ClassroomMsg, Model, Msg};
 
+/// The editor's page: the toolbar, the form or the text, the status with the outputs, and preview.
 pub(super) fn page(model: &Model, editor: &Editor, send: &Callback<Msg>) -> Html {
-    let (lang, problems) = (model.lang, editor.problems(model.lang));
+    let lang = model.lang;
+    let problems = editor.problems(lang);
+    let shown_draft = if editor.shows_text { None } else { editor.draft.as_ref() };
     let hint = if editor.draft.is_some() { "editor-ends-form" } else { "editor-hint" };
     html! {
         <main class="course-page editor">
@@ -20,7 +24,7 @@ pub(super) fn page(model: &Model, editor: &Editor, send: &Callback<Msg>) -> Html
                 { tools(model, editor, send) }
             </div>
             <div class="editor-body">
-                if let (Some(draft), false) = (&editor.draft, editor.shows_text) {
+                if let Some(draft) = shown_draft {
                     { form(model, draft, &editor.offered, send) }
                 } else {
                     <p class="mute">{ lang.text(hint) }</p>
@@ -43,9 +47,11 @@ pub(super) fn page(model: &Model, editor: &Editor, send: &Callback<Msg>) -> Html
     }
 }
 
+/// The toolbar: which lesson is open, the switch between form and text, "New" and "Open". If the
+/// form no longer matches the text, the switch gives way to opening the form as a new lesson.
 fn tools(model: &Model, editor: &Editor, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
-    let view = |shows_text: bool, key: &'static str| {
+    let view_button = |shows_text: bool, key: &'static str| {
         let is_on = shows_text == editor.shows_text;
         html! {
             <button type="button" class={classes!(is_on.then_some("on"))} data-testid={key}
@@ -55,13 +61,14 @@ fn tools(model: &Model, editor: &Editor, send: &Callback<Msg>) -> Html {
             </button>
         }
     };
-    let chosen = send.reform(|(_, text)| EditorMsg::Open(Source::File(text)).into());
+    let on_file = send.reform(|(_, text)| EditorMsg::Open(Source::File(text)).into());
     html! {
         <div class="button-row">
             { lessons(model, send) }
             if editor.form_fits {
                 <div class="segments">
-                    { view(false, "editor-form") }{ view(true, "editor-text") }
+                    { view_button(false, "editor-form") }
+                    { view_button(true, "editor-text") }
                 </div>
             } else if editor.draft.is_some() {
                 <button type="button" data-testid="form-as-new"
@@ -73,29 +80,33 @@ fn tools(model: &Model, editor: &Editor, send: &Callback<Msg>) -> Html {
                 onclick={sends(send, EditorMsg::Open(Source::Example).into())}>
                 { lang.text("editor-new") }
             </button>
-            { file_button(lang.text("editor-open"), "open-lesson", true, chosen) }
+            { file_button(lang.text("editor-open"), "open-lesson", true, on_file) }
             { all_lessons(model) }
         </div>
     }
 }
 
+/// The dropdown of the author's stored lessons. A lesson that is not stored yet is listed first.
 fn lessons(model: &Model, send: &Callback<Msg>) -> Html {
-    let (lang, shelf) = (model.lang, &model.classroom.shelf);
-    let open = shelf.open.clone().unwrap_or_default();
+    let lang = model.lang;
+    let own_lessons = &model.classroom.shelf;
+    let open_id = own_lessons.open.clone().unwrap_or_default();
     let option = |id: &str, title: String| {
-        let selected = id == open;
+        let selected = id == open_id;
         html! {
             <option key={format!("{id} {selected}")} value={id.to_owned()} {selected}>
                 { title }
             </option>
         }
     };
+
     let mut options = Vec::new();
-    if shelf.get(&open).is_none() {
-        options.push(option(&open, text!(lang, "editor-new")));
+    if own_lessons.get(&open_id).is_none() {
+        options.push(option(&open_id, text!(lang, "editor-new")));
     }
-    let lessons = shelf.items().iter().filter(|item| !item.is_course());
+    let lessons = own_lessons.items().iter().filter(|item| !item.is_course());
     options.extend(lessons.map(|item| option(&item.id, item.title(lang))));
+
     let onchange = send
         .reform(|event: Event| EditorMsg::Open(Source::Shelf(effects::value_of(&event))).into());
     html! {
@@ -105,7 +116,8 @@ fn lessons(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The field lies over an invisible copy of its text, which numbers and marks the lines.
+/// The lesson's text. The field lies over an invisible copy, which numbers the lines and marks
+/// those in `problems` (pairs of a line number and a message).
 fn source(
     model: &Model,
     editor: &Editor,
@@ -114,7 +126,7 @@ fn source(
 ) -> Html {
     let oninput = send.reform(|event: InputEvent| EditorMsg::Input(files::text_of(&event)).into());
     let lines = editor.text.split('\n').zip(1..).map(|(line, number)| {
-        let is_wrong = problems.iter().any(|(at, _)| *at == number);
+        let is_wrong = problems.iter().any(|(problem_line, _)| *problem_line == number);
         html! { <div class={classes!(is_wrong.then_some("bad"))}>{ line }</div> }
     });
     html! {
@@ -127,6 +139,7 @@ fn source(
     }
 }
 
+/// The editor's error, each of `problems` as a button that goes to its line, and the check's state.
 fn status(
     model: &Model,
     editor: &Editor,
@@ -136,13 +149,13 @@ fn status(
     let lang = model.lang;
     html! {
         <>
-            { for editor.problem.iter().map(|why| html! {
-                <p class="problem">{ why.get(lang) }</p>
+            { for editor.problem.iter().map(|message| html! {
+                <p class="problem">{ message.get(lang) }</p>
             }) }
-            { for problems.iter().map(|(line, why)| html! {
+            { for problems.iter().map(|(line, message)| html! {
                 <button type="button" class="problem" data-testid="line-problem"
                     onclick={sends(send, EditorMsg::GoToLine(*line).into())}>
-                    { text!(lang, "editor-at-line", line, why) }
+                    { text!(lang, "editor-at-line", line, why = message) }
                 </button>
             }) }
             { match &editor.checked {
@@ -165,7 +178,8 @@ fn save(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The check, and the lesson as a link, a file, an embed and a single HTML file.
+/// The buttons that check and save a valid lesson, and share it as a link, a single HTML file, an
+/// embed or a handout. All but the first two need the lesson's link.
 fn results(model: &Model, editor: &Editor, parsed: &Parsed, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let address = |link: &str| format!("{}#{link}", model.share.page);
@@ -199,7 +213,7 @@ fn results(model: &Model, editor: &Editor, parsed: &Parsed, send: &Callback<Msg>
             </div>
             { match &parsed.link {
                 Ok(link) => link_field(model, &address(link), "editor-link"),
-                Err(why) => html! { <p class="problem">{ why.get(lang) }</p> },
+                Err(error) => html! { <p class="problem">{ error.get(lang) }</p> },
             } }
         </>
     }

@@ -1,4 +1,5 @@
-//! The form that turns a run into a lesson: sentences for its steps, and goals from its end.
+//! The form that turns a run into a lesson. The author describes the run's steps, chooses the step
+//! at which the learner's task begins, and picks goals that hold at the end of the run.
 
 use course::author::{Draft, DraftStep};
 use scenario::Check;
@@ -13,58 +14,50 @@ use crate::effects;
 use crate::model::classroom::editor::{EditorMsg, Field};
 use crate::model::{Model, Msg};
 
+/// The whole form. The offered goals are those that the solution reaches (`new_goals`), and those
+/// that hold before it, too (`kept_goals`).
 pub(super) fn form(
     model: &Model,
     draft: &Draft,
-    (new, kept): &(Vec<Check>, Vec<Check>),
+    (new_goals, kept_goals): &(Vec<Check>, Vec<Check>),
     send: &Callback<Msg>,
 ) -> Html {
     let lang = model.lang;
-    let goal = |goal: &Check| {
-        let (line, label) = (goal.to_string(), phrases::goal(&goal.condition, goal.holds, lang));
+    let goal_checkbox = |goal: &Check| {
+        let line = goal.to_string();
+        let label = phrases::goal(&goal.condition, goal.holds, lang);
         let is_on = draft.goals.contains(&line);
         checkbox(label, line.clone(), is_on, EditorMsg::ToggleGoal(line), send)
     };
     let is_typed = draft.input == InputMode::Commands;
     let other_input = if is_typed { InputMode::Clicks } else { InputMode::Commands };
-    let kept_steps = draft.kept_steps();
-    let steps = kept_steps.iter().enumerate();
-    let (shown, solution) = kept_steps.split_at(draft.task_from.min(kept_steps.len()));
+
+    // The steps before the task are shown to the learner. The others become the task's solution.
+    let steps = draft.kept_steps();
+    let (shown, solution) = steps.split_at(draft.task_from.min(steps.len()));
+    let solution: Vec<String> = solution.iter().map(|step| step.lines.join("\n")).collect();
     html! {
         <div class="draft">
             { field(lang.text("editor-lesson-title"), Field::Title, &draft.title, send) }
             { cluster(model, draft, send) }
-            <label class="field">
-                { lang.text("editor-task-from") }
-                <select data-testid="task-from" onchange={when(send, |event: Event| {
-                    effects::value_of(&event).parse().ok().map(|it| EditorMsg::TaskFrom(it).into())
-                })}>
-                    { for steps.map(|(at, step)| html! {
-                        <option key={format!("{at} {}", at == draft.task_from)}
-                            value={at.to_string()}
-                            selected={at == draft.task_from}>
-                            { format!("{}. {}", at + 1, step.lines.first().unwrap_or(&step.title)) }
-                        </option>
-                    }) }
-                </select>
-            </label>
-            { for shown.iter().enumerate().map(|(at, it)| step(model, at, it, send)) }
+            { task_start_picker(model, &steps, draft.task_from, send) }
+            { for shown.iter().enumerate().map(|(index, draft_step)| {
+                step(model, index, draft_step, send)
+            }) }
             <fieldset>
                 <legend>{ lang.text("site-exercise") }</legend>
                 { field(lang.text("editor-task"), Field::Task, &draft.task, send) }
                 { field(lang.text("exercise-hint"), Field::Hint, &draft.hint, send) }
                 <p>{ lang.text("editor-solution") }</p>
-                <pre>
-                    { Vec::from_iter(solution.iter().map(|it| it.lines.join("\n"))).join("\n") }
-                </pre>
+                <pre>{ solution.join("\n") }</pre>
             </fieldset>
             <fieldset data-testid="goals">
                 <legend>{ lang.text("editor-goals") }</legend>
-                if new.is_empty() { <p class="problem">{ lang.text("editor-no-change") }</p> }
-                { for new.iter().map(goal) }
+                if new_goals.is_empty() { <p class="problem">{ lang.text("editor-no-change") }</p> }
+                { for new_goals.iter().map(goal_checkbox) }
                 <details class="to-try">
                     <summary>{ lang.text("editor-kept-goals") }</summary>
-                    { for kept.iter().map(goal) }
+                    { for kept_goals.iter().map(goal_checkbox) }
                 </details>
             </fieldset>
             { checkbox(lang.text("editor-typed").into(), "input".into(), is_typed,
@@ -75,14 +68,45 @@ pub(super) fn form(
     }
 }
 
-/// The release, and the commands of the playground's set-up.
+/// The dropdown that chooses the step at which the learner's task begins.
+fn task_start_picker(
+    model: &Model,
+    steps: &[DraftStep],
+    task_start: usize,
+    send: &Callback<Msg>,
+) -> Html {
+    let onchange = when(send, |event: Event| {
+        let index = effects::value_of(&event).parse().ok()?;
+        Some(EditorMsg::TaskFrom(index).into())
+    });
+    let option = |(index, step): (usize, &DraftStep)| {
+        let selected = index == task_start;
+        html! {
+            <option key={format!("{index} {selected}")} value={index.to_string()} {selected}>
+                { format!("{}. {}", index + 1, step.lines.first().unwrap_or(&step.title)) }
+            </option>
+        }
+    };
+    html! {
+        <label class="field">
+            { model.lang.text("editor-task-from") }
+            <select data-testid="task-from" {onchange}>
+                { for steps.iter().enumerate().map(option) }
+            </select>
+        </label>
+    }
+}
+
+/// The lesson's release, and a checkbox for each command of the playground's set-up.
 fn cluster(model: &Model, draft: &Draft, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let onchange = when(send, |event: Event| {
-        Some(EditorMsg::SetRelease(Release::from_name(&effects::value_of(&event))?).into())
+        let release = Release::from_name(&effects::value_of(&event))?;
+        Some(EditorMsg::SetRelease(release).into())
     });
-    let release = |release: Release| {
-        let (name, selected) = (release.name(), release == draft.release);
+    let option = |release: Release| {
+        let name = release.name();
+        let selected = release == draft.release;
         html! {
             <option key={format!("{name} {selected}")} value={name} {selected}>{ name }</option>
         }
@@ -92,15 +116,16 @@ fn cluster(model: &Model, draft: &Draft, send: &Callback<Msg>) -> Html {
             <label class="field">
                 { lang.text("editor-release") }
                 <select {onchange} data-testid="draft-release">
-                    { for Release::ALL.map(release) }
+                    { for Release::ALL.map(option) }
                 </select>
             </label>
             if !draft.set_up.is_empty() {
                 <fieldset data-testid="set-up">
                     <legend>{ lang.text("editor-set-up") }</legend>
-                    { for draft.set_up.iter().enumerate().map(|(at, it)| {
-                        let toggle = EditorMsg::ToggleSetUp(at);
-                        checkbox(it.line.clone(), it.line.clone(), it.is_kept, toggle, send)
+                    { for draft.set_up.iter().enumerate().map(|(index, command)| {
+                        let toggle = EditorMsg::ToggleSetUp(index);
+                        let line = &command.line;
+                        checkbox(line.clone(), line.clone(), command.is_kept, toggle, send)
                     }) }
                 </fieldset>
             }
@@ -108,18 +133,20 @@ fn cluster(model: &Model, draft: &Draft, send: &Callback<Msg>) -> Html {
     }
 }
 
-fn step(model: &Model, at: usize, step: &DraftStep, send: &Callback<Msg>) -> Html {
+/// A step's commands, and the fields for its title and text.
+fn step(model: &Model, index: usize, step: &DraftStep, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     html! {
         <fieldset>
-            <legend>{ text!(lang, "editor-step", number = at + 1) }</legend>
+            <legend>{ text!(lang, "editor-step", number = index + 1) }</legend>
             <pre>{ step.lines.join("\n") }</pre>
-            { field(lang.text("editor-step-title"), Field::StepTitle(at), &step.title, send) }
-            { field(lang.text("editor-step-text"), Field::StepText(at), &step.text, send) }
+            { field(lang.text("editor-step-title"), Field::StepTitle(index), &step.title, send) }
+            { field(lang.text("editor-step-text"), Field::StepText(index), &step.text, send) }
         </fieldset>
     }
 }
 
+/// A labelled text input that edits one `field` of the draft.
 fn field(label: &'static str, field: Field, value: &str, send: &Callback<Msg>) -> Html {
     let id = match field {
         Field::Title => "draft-title".to_owned(),
@@ -128,11 +155,11 @@ fn field(label: &'static str, field: Field, value: &str, send: &Callback<Msg>) -
         Field::Task => "draft-task".to_owned(),
         Field::Hint => "draft-hint".to_owned(),
     };
-    let fill = move |event: InputEvent| EditorMsg::Fill(field, effects::value_of(&event)).into();
+    let to_msg = move |event: InputEvent| EditorMsg::Fill(field, effects::value_of(&event)).into();
     html! {
         <label class="field">
             { label }
-            <input type="text" value={value.to_owned()} oninput={send.reform(fill)}
+            <input type="text" value={value.to_owned()} oninput={send.reform(to_msg)}
                 data-testid={id} />
         </label>
     }

@@ -1,4 +1,5 @@
-//! The first half of the trainer's page: what is handed out, and the lessons of an own course.
+//! The first half of the trainer's page. The trainer chooses a *handout* (a course, a lesson or a
+//! drill) and gets its link for the class, or assembles an own course from lessons.
 
 use course::drill::{FINAL, Number};
 use course::{Course, Entry, Handout};
@@ -11,28 +12,20 @@ use crate::effects;
 use crate::model::classroom::trainer::{Choice, Trainer, TrainerMsg, newer_text};
 use crate::model::{ClassroomMsg, Model, Msg};
 
+/// The choice of the handout, its link, and the controls that import one from a link or a file.
 pub(super) fn hand_out(model: &Model, trainer: &Trainer, send: &Callback<Msg>) -> Html {
-    let (lang, room, link) = (model.lang, &model.classroom, trainer.link(&model.share.page));
-    let mut choices = vec![(Choice::All, text!(lang, "trainer-whole-course"))];
-    let courses = room.shelf.items().iter().filter(|item| item.is_course());
-    choices.extend(courses.map(|item| {
-        (Choice::Own(item.id.clone()), text!(lang, "trainer-course", title = item.title(lang)))
-    }));
-    choices.extend(lessons(model));
-    choices.extend(FINAL.into_iter().zip(1..).map(|(number, place): (_, usize)| {
-        (Choice::Drill(number), text!(lang, "oncall-final-place", place))
-    }));
-    let unseen = Number::Ticket(room.memory.seed);
-    choices.push((Choice::Drill(unseen), unseen.name(lang)));
-    let chosen = trainer.chosen(&room.shelf);
-    let pasted = send.reform(|event: Event| TrainerMsg::Own(Ok(effects::value_of(&event))).into());
-    let opened = send.reform(|(_, text)| TrainerMsg::Own(text).into());
+    let lang = model.lang;
+    let link = trainer.link(&model.share.page);
+    let chosen = trainer.chosen(&model.classroom.shelf);
+    let on_paste =
+        send.reform(|event: Event| TrainerMsg::Own(Ok(effects::value_of(&event))).into());
+    let on_file = send.reform(|(_, text)| TrainerMsg::Own(text).into());
     html! {
         <section>
             <h2>{ lang.text("trainer-hand-out") }</h2>
             <p>{ lang.text("trainer-hand-out-hint") }</p>
             <div class="button-row">
-                { select("hand-out", lang.text("trainer-what"), choices, &chosen,
+                { select("hand-out", lang.text("trainer-what"), handout_choices(model), &chosen,
                     send.reform(|choice| TrainerMsg::Choose(choice).into())) }
                 <button type="button" data-testid="new-course"
                     onclick={sends(send, TrainerMsg::NewCourse.into())}>
@@ -60,36 +53,58 @@ pub(super) fn hand_out(model: &Model, trainer: &Trainer, send: &Callback<Msg>) -
             </div>
             { match &link {
                 Ok(link) => link_field(model, link, "trainer-link"),
-                Err(why) => html! { <p class="problem">{ why.get(lang) }</p> },
+                Err(error) => html! { <p class="problem">{ error.get(lang) }</p> },
             } }
             <p>{ lang.text("trainer-own-hint") }</p>
             <div class="button-row">
-                <input type="text" onchange={pasted} data-testid="own-link"
+                <input type="text" onchange={on_paste} data-testid="own-link"
                     aria-label={lang.text("trainer-own-link")}
                     placeholder={lang.text("trainer-own-link")} />
-                { file_button(lang.text("editor-open"), "own-file", true, opened) }
+                { file_button(lang.text("editor-open"), "own-file", true, on_file) }
                 <a class="screen-link" href="?page=write">{ lang.text("editor-title") }</a>
             </div>
-            if let Some(why) = &trainer.refused {
-                <p class="problem" role="alert" data-testid="own-refused">{ why.get(lang) }</p>
+            if let Some(error) = &trainer.refused {
+                <p class="problem" role="alert" data-testid="own-refused">{ error.get(lang) }</p>
             }
         </section>
     }
 }
 
-/// The own lessons, and then the built-in ones.
+/// Everything that can be handed out, with its label: courses, then lessons, then drills.
+fn handout_choices(model: &Model) -> Vec<(Choice, String)> {
+    let lang = model.lang;
+    let classroom = &model.classroom;
+    let mut choices = vec![(Choice::All, text!(lang, "trainer-whole-course"))];
+    for course in classroom.shelf.items().iter().filter(|item| item.is_course()) {
+        let label = text!(lang, "trainer-course", title = course.title(lang));
+        choices.push((Choice::Own(course.id.clone()), label));
+    }
+    choices.extend(lessons(model));
+
+    for (index, key) in FINAL.into_iter().enumerate() {
+        choices.push((Choice::Drill(key), text!(lang, "oncall-final-place", place = index + 1)));
+    }
+    let new_ticket = Number::Ticket(classroom.memory.seed);
+    choices.push((Choice::Drill(new_ticket), new_ticket.name(lang)));
+    choices
+}
+
+/// The trainer's own lessons and then the built-in ones, each with its label.
 fn lessons(model: &Model) -> Vec<(Choice, String)> {
-    let (lang, room) = (model.lang, &model.classroom);
-    let own = room.shelf.items().iter().filter(|item| !item.is_course()).map(|item| {
+    let lang = model.lang;
+    let classroom = &model.classroom;
+    let own = classroom.shelf.items().iter().filter(|item| !item.is_course()).map(|item| {
         (Choice::Own(item.id.clone()), text!(lang, "trainer-own-lesson", title = item.title(lang)))
     });
-    let built_in = room.parts.iter().flat_map(|part| &part.lessons);
+    // An `<option>` cannot show inline code, so the titles lose their backquotes.
     let built_in =
-        built_in.map(|it| (Choice::Lesson(it.id.clone()), it.title.get(lang).replace('`', "")));
+        classroom.parts.iter().flat_map(|part| &part.lessons).map(|lesson| {
+            (Choice::Lesson(lesson.id.clone()), lesson.title.get(lang).replace('`', ""))
+        });
     own.chain(built_in).collect()
 }
 
-/// The course's title, and its lessons with the buttons that order them.
+/// Edits an own course: its title, its list of lessons, and a dropdown to add another lesson.
 fn order(
     model: &Model,
     trainer: &Trainer,
@@ -100,6 +115,7 @@ fn order(
     let lang = model.lang;
     let oninput =
         send.reform(|event: InputEvent| TrainerMsg::Title(effects::value_of(&event)).into());
+    // Here `BuiltInCourse` only stands for the dropdown's placeholder.
     let mut choices = vec![(Choice::All, text!(lang, "trainer-pick"))];
     choices.extend(lessons(model));
     html! {
@@ -111,8 +127,8 @@ fn order(
             </label>
             if !entries.is_empty() {
                 <ol class="own-rows" data-testid="course-lessons">
-                    { for entries.iter().enumerate().map(|(at, it)| {
-                        lesson(model, course, at, it, send)
+                    { for entries.iter().enumerate().map(|(index, entry)| {
+                        lesson(model, course, index, entry, send)
                     }) }
                 </ol>
             }
@@ -128,33 +144,47 @@ fn order(
     }
 }
 
-fn lesson(model: &Model, course: &Course, at: usize, entry: &Entry, send: &Callback<Msg>) -> Html {
-    let (lang, title) = (model.lang, entry.title.get(model.lang));
-    // At either end the button stays, so that the keyboard keeps its place.
-    let mover = |name: &'static str, sign: &'static str, label: String, to: Option<usize>| {
-        let swap = move |_| Some(TrainerMsg::Swap(at, to?, format!("{name}-{}", to?)).into());
+/// The lesson at `index` of an own course, with buttons that update it to its newer text, move it
+/// up or down, and remove it.
+fn lesson(
+    model: &Model,
+    course: &Course,
+    index: usize,
+    entry: &Entry,
+    send: &Callback<Msg>,
+) -> Html {
+    let lang = model.lang;
+    let title = entry.title.get(lang);
+    // At either end of the list the button has no `target`. It stays, to keep the keyboard's focus.
+    let move_button = |name: &'static str, arrow: &str, label: String, target: Option<usize>| {
+        let swap = move |_| {
+            let target = target?;
+            let id_to_focus = format!("{name}-{target}");
+            Some(TrainerMsg::Swap(index, target, id_to_focus).into())
+        };
         html! {
-            <button type="button" id={format!("{name}-{at}")} title={label.clone()}
-                aria-label={label} aria-disabled={to.is_none().to_string()}
-                onclick={when(send, swap)}>{ sign }</button>
+            <button type="button" id={format!("{name}-{index}")} title={label.clone()}
+                aria-label={label} aria-disabled={target.is_none().to_string()}
+                onclick={when(send, swap)}>{ arrow }</button>
         }
     };
-    let later = if at + 1 < course.lessons.len() { Some(at + 1) } else { None };
+    let earlier = index.checked_sub(1);
+    let later = if index + 1 < course.lessons.len() { Some(index + 1) } else { None };
     let remove = text!(lang, "trainer-take-out", title);
     html! {
         <li>
-            <span>{ format!("{}. ", at + 1) }{ with_code(title) }</span>
+            <span>{ format!("{}. ", index + 1) }{ with_code(title) }</span>
             <span class="button-row">
-                if newer_text(&course.lessons[at], &model.classroom.shelf).is_some() {
+                if newer_text(&course.lessons[index], &model.classroom.shelf).is_some() {
                     <button type="button" class="screen-link" data-testid="renew-lesson"
-                        onclick={sends(send, TrainerMsg::Renew(at).into())}>
+                        onclick={sends(send, TrainerMsg::Renew(index).into())}>
                         { lang.text("trainer-renew") }
                     </button>
                 }
-                { mover("earlier", "↑", text!(lang, "trainer-earlier", title), at.checked_sub(1)) }
-                { mover("later", "↓", text!(lang, "trainer-later", title), later) }
+                { move_button("earlier", "↑", text!(lang, "trainer-earlier", title), earlier) }
+                { move_button("later", "↓", text!(lang, "trainer-later", title), later) }
                 <button type="button" title={remove.clone()} aria-label={remove}
-                    onclick={sends(send, TrainerMsg::Remove(at).into())}>{ "×" }</button>
+                    onclick={sends(send, TrainerMsg::Remove(index).into())}>{ "×" }</button>
             </span>
         </li>
     }

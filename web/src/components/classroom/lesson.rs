@@ -1,4 +1,6 @@
-//! The panel of a lesson: its steps, the one that is current, and then its task.
+//! A lesson's panel: the finished steps, the current one, those ahead, and then the task. A step
+//! may ask the learner for a prediction, then for an action, and finally shows its result. The
+//! lesson's *stage* says which step is current, and whether it is about to play or has played.
 
 use scenario::Step;
 use scenario::story::{InputMode, Prediction};
@@ -19,86 +21,97 @@ use crate::model::classroom::lesson::{
 use crate::model::guide::GuideMsg;
 use crate::model::{Mode, Model, Msg};
 
-pub(super) fn panel(model: &Model, sitting: &Sitting, send: &Callback<Msg>) -> Html {
-    let (lang, scenario) = (model.lang, model.run().scenario());
+/// The whole panel: the title, the current stage between the lists of steps, and the footer.
+pub(super) fn panel(model: &Model, lesson: &Sitting, send: &Callback<Msg>) -> Html {
+    let lang = model.lang;
+    let scenario = model.run().scenario();
     let stage = model.stage().expect("a lesson is open");
     let current = match stage {
-        Stage::Before(step) | Stage::Playing(step) | Stage::After(step) => step,
+        Stage::Before(index) | Stage::Playing(index) | Stage::After(index) => index,
         Stage::Loading => 0,
         Stage::Task | Stage::End => usize::MAX,
     };
+    // Steps that only set the cluster up are not listed.
     let listed = || lesson_steps(scenario).filter(|(_, step)| !is_set_up(step));
-    let task = scenario.exercise.as_ref().filter(|_| stage != Stage::Task);
+    let finished = listed().filter(|(index, _)| *index < current);
+    let ahead = listed().filter(|(index, _)| *index > current);
+    let is_task_ahead = scenario.exercise.is_some() && stage != Stage::Task;
     html! {
         <aside class="lesson" aria-labelledby="course-title" data-testid="lesson">
             { covered_controls(model, stage, send) }
-            <p class="kicker">{ place(model, sitting) }</p>
+            <p class="kicker">{ place(model, lesson) }</p>
             <h1 id="course-title" tabindex="-1">{ with_code(scenario.title.get(lang)) }</h1>
             { problem(model, send) }
             { super::earlier_run(model) }
-            <ol class="steps-done">
-                { for listed().filter(|(at, _)| *at < current).map(|(at, _)| done(model, at)) }
-            </ol>
+            <ol class="steps-done">{ for finished.map(|(index, _)| done(model, index)) }</ol>
             <div id={STAGE} class="stage" tabindex="-1" data-testid="stage"
                 data-stage={name(stage)}>
                 { match stage {
                     Stage::Loading => html! { <p class="mute">{ lang.text("replaying") }</p> },
-                    Stage::Before(at) | Stage::Playing(at) | Stage::After(at) => {
-                        step(model, sitting, at, stage, send)
+                    Stage::Before(index) | Stage::Playing(index) | Stage::After(index) => {
+                        step(model, lesson, index, stage, send)
                     }
-                    Stage::Task => self::task(model, sitting, send),
+                    Stage::Task => self::task(model, lesson, send),
                     Stage::End => html! {
                         <><p>{ lang.text("lesson-end") }</p>{ own_card(model) }</>
                     },
                 } }
             </div>
             <ol class="steps-ahead">
-                { for listed().filter(|(at, _)| current < *at).map(|(at, _)| html! {
-                    <li>{ title(model, at) }</li>
-                }) }
-                { for task.map(|_| html! { <li>{ lang.text("site-exercise") }</li> }) }
+                { for ahead.map(|(index, _)| html! { <li>{ title(model, index) }</li> }) }
+                if is_task_ahead { <li>{ lang.text("site-exercise") }</li> }
             </ol>
-            <footer>
-                { learner(model, send) }
-                if task.is_some() {
-                    <button type="button" class="screen-link" data-testid="to-task"
-                        onclick={sends(send, LessonMsg::ToTask.into())}>
-                        { lang.text("lesson-to-task") }
-                    </button>
-                }
-                <button type="button" class="screen-link" data-testid="restart-lesson"
-                    onclick={sends(send, LessonMsg::Restart.into())}>
-                    { lang.text("lesson-restart") }
-                </button>
-                if model.mode != Mode::Embed {
-                    { glossary(model) }
-                }
-                { all_lessons(model) }
-            </footer>
+            { footer(model, is_task_ahead, send) }
         </aside>
     }
 }
 
-/// The exercise, below the checklist once that has held a command back.
-fn task(model: &Model, sitting: &Sitting, send: &Callback<Msg>) -> Html {
-    let asked = sitting.checklist.filter(|checklist| checklist.is_asked);
+/// The learner's name, and links that skip to the task, restart the lesson, or leave it.
+fn footer(model: &Model, is_task_ahead: bool, send: &Callback<Msg>) -> Html {
+    html! {
+        <footer>
+            { learner(model, send) }
+            if is_task_ahead {
+                <button type="button" class="screen-link" data-testid="to-task"
+                    onclick={sends(send, LessonMsg::ToTask.into())}>
+                    { model.lang.text("lesson-to-task") }
+                </button>
+            }
+            <button type="button" class="screen-link" data-testid="restart-lesson"
+                onclick={sends(send, LessonMsg::Restart.into())}>
+                { model.lang.text("lesson-restart") }
+            </button>
+            if model.mode != Mode::Embed {
+                { glossary(model) }
+            }
+            { all_lessons(model) }
+        </footer>
+    }
+}
+
+/// The exercise. The checklist appears above it once it has held back an unsafe recovery.
+fn task(model: &Model, lesson: &Sitting, send: &Callback<Msg>) -> Html {
+    let shown_checklist = lesson.checklist.filter(|checklist| checklist.is_asked);
     let is_solved = model.attempt().is_some_and(|attempt| attempt.is_solved());
     html! {
         <>
-            if !is_solved { { for asked.map(|asked| checklist(model, asked, send)) } }
-            { exercise(model, cause(model, sitting, is_solved, send), send) }
+            if !is_solved { { for shown_checklist.map(|state| checklist(model, state, send)) } }
+            { exercise(model, cause(model, lesson, is_solved, send), send) }
         </>
     }
 }
 
-/// In a task that is played like a drill: the choice of the cause, and in the end the right one.
-fn cause(model: &Model, sitting: &Sitting, is_solved: bool, send: &Callback<Msg>) -> Html {
-    let (lang, run) = (model.lang, model.run());
-    if model.is_like_drill() {
-        return super::drill::causes(model, &sitting.causes, |id| LessonMsg::Name(id).into(), send);
+/// For a task that asks for the cause. While drill rules apply, the learner chooses it from a
+/// dropdown. Once the task is solved, shows the true cause, and whether the learner named it.
+fn cause(model: &Model, lesson: &Sitting, is_solved: bool, send: &Callback<Msg>) -> Html {
+    let lang = model.lang;
+    let run = model.run();
+    if model.activity().is_like_drill() {
+        return super::drill::causes(model, &lesson.causes, |id| LessonMsg::Name(id).into(), send);
     }
-    let right = run.scenario().exercise.as_ref().and_then(|task| task.cause.as_deref());
-    let Some((id, title)) = sitting.causes.iter().find(|(id, _)| Some(*id) == right) else {
+
+    let true_cause = run.scenario().exercise.as_ref().and_then(|task| task.cause.as_deref());
+    let Some((id, title)) = lesson.causes.iter().find(|(id, _)| Some(*id) == true_cause) else {
         return Html::default();
     };
     let is_right = run.named_cause() == Some(id);
@@ -135,6 +148,7 @@ fn covered_controls(model: &Model, stage: Stage, send: &Callback<Msg>) -> Html {
     }
 }
 
+/// The value of the `data-stage` attribute.
 fn name(stage: Stage) -> &'static str {
     match stage {
         Stage::Loading => "loading",
@@ -146,46 +160,52 @@ fn name(stage: Stage) -> &'static str {
     }
 }
 
-/// "Basics · lesson 2" for a lesson of the course.
-fn place(model: &Model, sitting: &Sitting) -> String {
-    let (lang, parts) = (model.lang, &model.classroom.parts);
-    let lessons = parts.iter().flat_map(|part| part.lessons.iter().map(move |it| (part, it)));
-    let mut numbered = lessons.zip(1..);
-    match numbered.find(|((_, entry), _)| Some(&entry.id) == sitting.key.as_ref()) {
-        Some(((part, _), number)) => {
-            let number: usize = number;
-            text!(lang, "lesson-place", part = part.title.get(lang), number)
+/// The line above the title: "Basics · lesson 2" in a course, or else that this is an own lesson.
+fn place(model: &Model, lesson: &Sitting) -> String {
+    let lang = model.lang;
+    let mut number: usize = 0;
+    for part in model.classroom.parts.iter() {
+        for entry in &part.lessons {
+            number += 1;
+            if lesson.key.as_ref() == Some(&entry.id) {
+                return text!(lang, "lesson-place", part = part.title.get(lang), number);
+            }
         }
-        None => lang.text("lesson-own").to_owned(),
     }
+    lang.text("lesson-own").to_owned()
 }
 
 /// A step's title, or else its number among the steps that the learner sees.
-fn title(model: &Model, at: usize) -> Html {
-    let (lang, scenario) = (model.lang, model.run().scenario());
-    if scenario.steps[at].has_title() {
-        return with_code(scenario.steps[at].title.get(lang));
+fn title(model: &Model, index: usize) -> Html {
+    let lang = model.lang;
+    let scenario = model.run().scenario();
+    if scenario.steps[index].has_title() {
+        return with_code(scenario.steps[index].title.get(lang));
     }
-    let so_far = lesson_steps(scenario).filter(|(other, step)| *other <= at && !is_set_up(step));
+    let so_far = lesson_steps(scenario).filter(|(other, step)| *other <= index && !is_set_up(step));
     text!(lang, "lesson-step", number = so_far.count()).into()
 }
 
-/// A step that is done, to be read again.
-fn done(model: &Model, at: usize) -> Html {
-    let (lang, step) = (model.lang, &model.run().scenario().steps[at]);
+/// A finished step, which the learner can expand to read it again.
+fn done(model: &Model, index: usize) -> Html {
+    let lang = model.lang;
+    let step = &model.run().scenario().steps[index];
     html! {
         <li>
             <details>
-                <summary>{ title(model, at) }</summary>
+                <summary>{ title(model, index) }</summary>
                 <p>{ with_code(step.text.get(lang)) }</p>
                 { terms(model, step) }
                 { for step.act.iter().map(|act| html! { <p>{ with_code(act.get(lang)) }</p> }) }
-                { for result_of(step).map(|it| html! { <p>{ with_code(it.get(lang)) }</p> }) }
+                { for result_of(step).map(|result| html! {
+                    <p>{ with_code(result.get(lang)) }</p>
+                }) }
             </details>
         </li>
     }
 }
 
+/// The glossary entries of the terms that a step introduces.
 fn terms(model: &Model, step: &Step) -> Html {
     let entries = step.terms.iter().filter_map(|id| GLOSSARY.iter().find(|entry| entry.id == id));
     html! {
@@ -199,15 +219,18 @@ fn terms(model: &Model, step: &Step) -> Html {
     }
 }
 
-/// The current step. Once it has played, its result takes the place of its introduction.
-fn step(model: &Model, sitting: &Sitting, at: usize, stage: Stage, send: &Callback<Msg>) -> Html {
-    let (lang, step) = (model.lang, &model.run().scenario().steps[at]);
-    let is_after = stage == Stage::After(at);
-    let predicted = sitting.predictions.get(&at).copied();
+/// The current step. Once it has played, its result replaces its introduction.
+fn step(model: &Model, lesson: &Sitting, index: usize, stage: Stage, send: &Callback<Msg>) -> Html {
+    let lang = model.lang;
+    let step = &model.run().scenario().steps[index];
+    let has_played = stage == Stage::After(index);
+    let can_predict = stage == Stage::Before(index);
+    let predicted = lesson.predictions.get(&index).copied();
+    let result = if has_played { result_of(step) } else { None };
     html! {
         <>
-            if !is_set_up(step) { <h2>{ title(model, at) }</h2> }
-            if !is_after {
+            if !is_set_up(step) { <h2>{ title(model, index) }</h2> }
+            if !has_played {
                 <p>{ with_code(step.text.get(lang)) }</p>
                 { terms(model, step) }
             }
@@ -215,64 +238,82 @@ fn step(model: &Model, sitting: &Sitting, at: usize, stage: Stage, send: &Callba
                 <div class="prediction" role="group" aria-labelledby="question">
                     <p class="kicker">{ lang.text("lesson-predict") }</p>
                     <p id="question">{ with_code(prediction.question.get(lang)) }</p>
-                    if is_after {
-                        { answer(model, prediction, predicted, model.run().right_choice(at)) }
+                    if has_played {
+                        { answer(model, prediction, predicted, model.run().right_choice(index)) }
                     } else {
-                        { choices(model, prediction, predicted, stage == Stage::Before(at), send) }
+                        { choices(model, prediction, predicted, can_predict, send) }
                     }
                 </div>
             }
-            if let Some(result) = result_of(step).filter(|_| is_after) {
+            if let Some(result) = result {
                 <p data-testid="step-result">{ with_code(result.get(lang)) }</p>
             }
-            <div id="act" class="act" tabindex="-1">
-                if is_after {
-                    { go_on(model, "lesson-continue", send) }
-                } else if stage == Stage::Playing(at) {
-                    <p class="mute">{ lang.text("lesson-watch") }</p>
-                    { link(model, "lesson-skip", send) }
-                } else if sitting.is_predicted(&model.run().scenario().steps, at) {
-                    if step.action().is_some_and(is_unsafe_recovery) {
-                        { for sitting.checklist.map(|it| checklist(model, it, send)) }
-                    }
-                    if !sitting.holds_back(step.action()) {
-                        <div id={RELEASED} class="act" tabindex="-1">
-                            { act(model, step, send) }
-                        </div>
-                    }
-                }
-            </div>
+            { step_controls(model, lesson, index, stage, send) }
         </>
     }
 }
 
+/// What the learner can do in the current step: continue after it, skip it while it plays, or start
+/// it. Starting needs the prediction first, and for an unsafe recovery the ticked checklist.
+fn step_controls(
+    model: &Model,
+    lesson: &Sitting,
+    index: usize,
+    stage: Stage,
+    send: &Callback<Msg>,
+) -> Html {
+    let steps = &model.run().scenario().steps;
+    let step = &steps[index];
+    html! {
+        <div id="act" class="act" tabindex="-1">
+            if stage == Stage::After(index) {
+                { go_on(model, "lesson-continue", send) }
+            } else if stage == Stage::Playing(index) {
+                <p class="mute">{ model.lang.text("lesson-watch") }</p>
+                { link(model, "lesson-skip", send) }
+            } else if lesson.is_predicted(steps, index) {
+                if step.action().is_some_and(is_unsafe_recovery) {
+                    { for lesson.checklist.map(|state| checklist(model, state, send)) }
+                }
+                if !lesson.holds_back(step.action()) {
+                    <div id={RELEASED} class="act" tabindex="-1">
+                        { act(model, step, send) }
+                    </div>
+                }
+            }
+        </div>
+    }
+}
+
+/// A button for each answer to a prediction. Once the learner can no longer choose, only the
+/// `predicted` answer remains.
 fn choices(
     model: &Model,
     prediction: &Prediction,
     predicted: Option<usize>,
-    is_open: bool,
+    can_predict: bool,
     send: &Callback<Msg>,
 ) -> Html {
     let shown = prediction.choices.iter().enumerate();
-    let shown = shown.filter(|(at, _)| is_open || predicted == Some(*at));
-    let button = shown.map(|(at, choice)| {
+    let shown = shown.filter(|(index, _)| can_predict || predicted == Some(*index));
+    let buttons = shown.map(|(index, choice)| {
         html! {
-            <button type="button" class="choice" key={at} data-testid={format!("choice-{at}")}
-                aria-pressed={(predicted == Some(at)).to_string()}
-                onclick={sends(send, LessonMsg::Predict(at).into())}>
+            <button type="button" class="choice" key={index} data-testid={format!("choice-{index}")}
+                aria-pressed={(predicted == Some(index)).to_string()}
+                onclick={sends(send, LessonMsg::Predict(index).into())}>
                 { with_code(choice.text.get(model.lang)) }
             </button>
         }
     });
-    button.collect()
+    buttons.collect()
 }
 
-/// The learner's prediction beside what the simulation did.
+/// Compares the learner's prediction with what the simulation did. Both are indices of choices.
 fn answer(
     model: &Model,
     prediction: &Prediction,
     predicted: Option<usize>,
-    right: Option<usize>,
+    actual: Option<usize>,
 ) -> Html {
     let lang = model.lang;
     let line = |is_right: bool, key: &'static str, choice: usize| {
@@ -284,28 +325,35 @@ fn answer(
             </p>
         }
     };
-    let is_right = predicted == right;
+
+    let is_right = predicted == actual;
+    let wrong_prediction = if is_right { None } else { predicted };
     let key = if is_right { "lesson-right" } else { "lesson-happened" };
     html! {
         <div data-testid="prediction-result">
-            { for predicted.filter(|_| !is_right).map(|it| line(false, "lesson-predicted", it)) }
-            { for right.map(|right| line(true, key, right)) }
+            { for wrong_prediction.map(|choice| line(false, "lesson-predicted", choice)) }
+            { for actual.map(|choice| line(true, key, choice)) }
         </div>
     }
 }
 
-/// What the learner does to play the step.
+/// Tells the learner what to do to play the step, with a link that does it for them. A step without
+/// an action of the learner's has only a button.
 fn act(model: &Model, step: &Step, send: &Callback<Msg>) -> Html {
-    let (lang, is_typed) = (model.lang, model.run().scenario().input == InputMode::Commands);
-    let Some((act, action)) = step.act.as_ref().zip(step.action()) else {
+    let lang = model.lang;
+    let (Some(instruction), Some(action)) = (&step.act, step.action()) else {
         let key = if step.prediction.is_some() { "lesson-find-out" } else { "lesson-continue" };
         return go_on(model, key, send);
     };
+
+    // If the learner has to type the command, show it unless the instruction quotes code.
+    let instruction = instruction.get(lang);
+    let is_typed = model.run().scenario().input == InputMode::Commands;
     html! {
         <>
             <p class="kicker">{ lang.text("lesson-try") }</p>
-            <p class="instruction">{ with_code(act.get(lang)) }</p>
-            if is_typed && !act.get(lang).contains('`') { <pre>{ format!("» {action}") }</pre> }
+            <p class="instruction">{ with_code(instruction) }</p>
+            if is_typed && !instruction.contains('`') { <pre>{ format!("» {action}") }</pre> }
             { link(model, "lesson-do-it", send) }
         </>
     }
@@ -328,17 +376,18 @@ fn link(model: &Model, key: &'static str, send: &Callback<Msg>) -> Html {
 /// The link to the next lesson. After the last one it leads to a drill, or in an own course back to
 /// the overview.
 pub(in crate::components) fn next_lesson(model: &Model) -> Html {
-    let room = &model.classroom;
-    let Some(key) = model.classroom.sitting().and_then(|sitting| sitting.key.as_ref()) else {
+    let classroom = &model.classroom;
+    let Some(key) = model.classroom.sitting().and_then(|lesson| lesson.key.as_ref()) else {
         return Html::default();
     };
     if !has_site(model) {
         return Html::default();
     }
-    let lessons = room.parts.iter().flat_map(|part| &part.lessons);
+
+    let lessons = classroom.parts.iter().flat_map(|part| &part.lessons);
     let (href, label) = match lessons.skip_while(|entry| entry.id != *key).nth(1) {
-        Some(next) => (room.href(Some(&next.id)), "lesson-next"),
-        None if room.is_own_course => (room.href(None), "overview-all"),
+        Some(next) => (classroom.href(Some(&next.id)), "lesson-next"),
+        None if classroom.is_own_course => (classroom.href(None), "overview-all"),
         None => (course::drill::FINAL[0].query(), "oncall-start"),
     };
     html! { <a class="go-on" {href} data-testid="next-lesson">{ model.lang.text(label) }</a> }

@@ -1,4 +1,4 @@
-//! The course's first page: that of the built-in course, or of a trainer's own.
+//! The overview, the first page of the built-in course or of a trainer's own course.
 
 use course::drill::{FINAL, Number};
 use course::{Drill, Entry, Status};
@@ -9,70 +9,85 @@ use yew::{Callback, Html, classes, html};
 
 use super::progress::{self, learner};
 use super::{problem, shelf};
+use crate::components::strip::library_root;
 use crate::components::with_code;
 use crate::model::{Model, Msg};
 
-/// The lessons with the learner's progress. The built-in course also has the drills and the rest.
+/// The lessons by part, with the learner's progress. The built-in course also has the drills, the
+/// trainer's links, the own lessons, and further reading.
 pub(super) fn overview(model: &Model, send: &Callback<Msg>) -> Html {
-    let (lang, room) = (model.lang, &model.classroom);
-    let (progress, parts) = (room.learners.progress(), &room.parts);
-    let lessons = Vec::from_iter(parts.iter().flat_map(|part| &part.lessons));
-    let status = |entry: &Entry| progress.lesson(&entry.id).status;
-    let (solved, all) =
-        (lessons.iter().filter(|it| status(it) == Status::Solved).count(), lessons.len());
-    let is_new = lessons.iter().all(|entry| status(entry) == Status::New);
-    let next = progress.next(parts);
-    let (title, intro) = if room.is_own_course {
+    let lang = model.lang;
+    let classroom = &model.classroom;
+    let parts = &classroom.parts;
+    let (title, intro) = if classroom.is_own_course {
         (parts[0].title.get(lang), lang.text("own-course-intro"))
     } else {
         (lang.text("overview-title"), lang.text("course-intro"))
     };
+    // The lessons are numbered through all parts.
     let mut numbers = 1..;
     html! {
         <main class="course-page overview">
             <h1 id="course-title" tabindex="-1">{ title }</h1>
             <p class="lead">{ intro }</p>
             { problem(model, send) }
-            <div class="button-row">
-                if let Some(next) = next {
-                    <a class="go-on" href={room.href(Some(&next.id))} data-testid="continue">
-                        { match is_new {
-                            true => lang.text("overview-start").to_owned(),
-                            false => text!(lang, "overview-continue", title = next.title.get(lang)),
-                        } }
-                    </a>
-                }
-                <span data-testid="progress">{ text!(lang, "overview-solved", solved, all) }</span>
-                <a class="screen-link" href={room.cards_href()} data-testid="cards">
-                    { lang.text("cards-title") }
-                </a>
-                { learner(model, send) }
-            </div>
+            { continue_row(model, send) }
             <div class="parts">
                 { for parts.iter().map(|part| html! {
                     <section>
-                        if !room.is_own_course { <h2>{ part.title.get(lang) }</h2> }
+                        if !classroom.is_own_course { <h2>{ part.title.get(lang) }</h2> }
                         <ol>{ for part.lessons.iter().zip(&mut numbers).map(|(entry, number)| {
                             lesson(model, entry, number)
                         }) }</ol>
                     </section>
                 }) }
-                if !room.is_own_course { { final_drills(model) } }
+                if !classroom.is_own_course { { final_drills(model) } }
             </div>
             <div class="parts">
-                if !room.is_own_course { { drills(model) } }
+                if !classroom.is_own_course { { drills(model) } }
                 { progress::section(model, send) }
-                if !room.is_own_course { { teaching(model) } }
+                if !classroom.is_own_course { { teaching(model) } }
             </div>
-            if !room.is_own_course { { shelf::list(model, send) }{ reading(model) } }
+            if !classroom.is_own_course { { shelf::list(model, send) }{ reading(model) } }
         </main>
     }
 }
 
+/// The link that starts or continues the course, the count of solved lessons, and the learner.
+fn continue_row(model: &Model, send: &Callback<Msg>) -> Html {
+    let lang = model.lang;
+    let classroom = &model.classroom;
+    let progress = classroom.learners.progress();
+    let lessons = classroom.parts.iter().flat_map(|part| &part.lessons);
+    let statuses: Vec<Status> = lessons.map(|entry| progress.lesson(&entry.id).status).collect();
+    let solved = statuses.iter().filter(|status| **status == Status::Solved).count();
+    let is_new = statuses.iter().all(|status| *status == Status::New);
+    html! {
+        <div class="button-row">
+            if let Some(next) = progress.next(&classroom.parts) {
+                <a class="go-on" href={classroom.href(Some(&next.id))} data-testid="continue">
+                    { match is_new {
+                        true => lang.text("overview-start").to_owned(),
+                        false => text!(lang, "overview-continue", title = next.title.get(lang)),
+                    } }
+                </a>
+            }
+            <span data-testid="progress">
+                { text!(lang, "overview-solved", solved, all = statuses.len()) }
+            </span>
+            <a class="screen-link" href={classroom.cards_href()} data-testid="cards">
+                { lang.text("cards-title") }
+            </a>
+            { learner(model, send) }
+        </div>
+    }
+}
+
+/// A lesson's link and opening sentence, with the learner's status or else its duration.
 fn lesson(model: &Model, entry: &Entry, number: usize) -> Html {
     let lang = model.lang;
     let status = model.classroom.learners.progress().lesson(&entry.id).status;
-    let (sign, word) = match status {
+    let (sign, status_key) = match status {
         Status::New => (number.to_string(), None),
         Status::Begun | Status::Shown => (number.to_string(), Some("overview-begun")),
         Status::Played => (number.to_string(), Some("overview-played")),
@@ -84,8 +99,8 @@ fn lesson(model: &Model, entry: &Entry, number: usize) -> Html {
             <span class="sign" aria-hidden="true">{ sign }</span>
             <a href={model.classroom.href(Some(&entry.id))}>{ entry.title.get(lang) }</a>
             <small>
-                if let Some(word) = word {
-                    { lang.text(word) }
+                if let Some(status_key) = status_key {
+                    { lang.text(status_key) }
                 } else if entry.minutes != 0 {
                     { text!(lang, "overview-minutes", count = entry.minutes) }
                 }
@@ -95,27 +110,30 @@ fn lesson(model: &Model, entry: &Entry, number: usize) -> Html {
     }
 }
 
-/// The drills that end the course, each by the title of its ticket.
+/// The drills that end the course, each with its ticket's title and the learner's result.
 fn final_drills(model: &Model) -> Html {
-    let (lang, progress) = (model.lang, model.classroom.learners.progress());
-    let drills = FINAL.into_iter().filter_map(Drill::new).zip(1..).map(|(drill, place)| {
-        let status = progress.drill(drill.number);
-        let (sign, word): (String, _) = match status {
-            Status::New | Status::Begun => (usize::to_string(&place), None),
-            Status::Shown | Status::Played => (place.to_string(), Some("overview-failed")),
-            Status::Assisted => (place.to_string(), Some("overview-second-attempt")),
-            Status::Solved => ("✓".to_owned(), Some("overview-done")),
-        };
-        let title = drill.scenario.exercise.unwrap_or_default().title;
-        html! {
-            <li class={classes!((status == Status::Solved).then_some("done"))}>
-                <span class="sign" aria-hidden="true">{ sign }</span>
-                <a href={drill.number.query()}>{ title.get(lang) }</a>
-                <small>{ for word.map(|word| lang.text(word)) }</small>
-            </li>
-        }
-    });
-    let solved = FINAL.iter().filter(|it| progress.drill(**it) == Status::Solved).count();
+    let lang = model.lang;
+    let progress = model.classroom.learners.progress();
+    let drills =
+        FINAL.into_iter().filter_map(Drill::new).zip(1_usize..).map(|(drill, position)| {
+            let status = progress.drill(drill.number);
+            let (sign, status_key) = match status {
+                Status::New | Status::Begun => (position.to_string(), None),
+                Status::Shown | Status::Played => (position.to_string(), Some("overview-failed")),
+                Status::Assisted => (position.to_string(), Some("overview-second-attempt")),
+                Status::Solved => ("✓".to_owned(), Some("overview-done")),
+            };
+            let title = drill.scenario.exercise.unwrap_or_default().title;
+            html! {
+                <li class={classes!((status == Status::Solved).then_some("done"))}>
+                    <span class="sign" aria-hidden="true">{ sign }</span>
+                    <a href={drill.number.query()}>{ title.get(lang) }</a>
+                    <small>{ for status_key.map(|key| lang.text(key)) }</small>
+                </li>
+            }
+        });
+
+    let solved = FINAL.iter().filter(|key| progress.drill(**key) == Status::Solved).count();
     html! {
         <section data-testid="final-drills">
             <h2>{ lang.text("oncall-final") }</h2>
@@ -125,16 +143,18 @@ fn final_drills(model: &Model) -> Html {
     }
 }
 
+/// The link to a new drill, and how many of the drills so far the learner has solved.
 fn drills(model: &Model) -> Html {
-    let (lang, room) = (model.lang, &model.classroom);
-    let all = room.learners.progress().drills().count();
-    let solved = room.learners.progress().drills().filter(|it| it.1 == Status::Solved).count();
+    let lang = model.lang;
+    let progress = model.classroom.learners.progress();
+    let all = progress.drills().count();
+    let solved = progress.drills().filter(|(_, status)| *status == Status::Solved).count();
     html! {
         <section>
             <h2>{ lang.text("oncall-title") }</h2>
             <p>{ lang.text("oncall-intro") }</p>
             <div class="button-row">
-                <a class="go-on" href={Number::Ticket(room.memory.seed).query()}
+                <a class="go-on" href={Number::Ticket(model.classroom.memory.seed).query()}
                     data-testid="drill">
                     { lang.text("oncall-start") }
                 </a>
@@ -158,10 +178,10 @@ fn teaching(model: &Model) -> Html {
     }
 }
 
-/// The incidents. A site that was made for one scenario does not have their pages.
+/// Links to the incidents' stories. A site that was built for one scenario does not have them.
 fn reading(model: &Model) -> Html {
     let lang = model.lang;
-    let Some(root) = model.screen.root.as_ref().filter(|_| model.screen.story.is_some()) else {
+    let Some(root) = library_root(model) else {
         return Html::default();
     };
     html! {

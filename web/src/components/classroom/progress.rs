@@ -1,4 +1,4 @@
-//! The learner's name and progress: the page that asks for the one, and the controls of the other.
+//! The page that asks for the learner's name, and the controls that save, load and reset progress.
 
 use text::text;
 use yew::{Callback, Html, InputEvent, SubmitEvent, html};
@@ -9,9 +9,11 @@ use crate::effects;
 use crate::model::classroom::progress::{HEADING, ProgressMsg, QUESTION, Question};
 use crate::model::{Model, Msg};
 
-/// Asks for the name that selects the variant and the progress.
+/// Asks for the learner's name, which selects their progress and their variant of each lesson.
+/// Other learners known to this browser are offered as buttons.
 pub(super) fn name(model: &Model, send: &Callback<Msg>) -> Html {
-    let (lang, room) = (model.lang, &model.classroom);
+    let lang = model.lang;
+    let classroom = &model.classroom;
     let oninput =
         send.reform(|event: InputEvent| ProgressMsg::NameInput(effects::value_of(&event)).into());
     let onsubmit = send.reform(|event: SubmitEvent| {
@@ -23,14 +25,15 @@ pub(super) fn name(model: &Model, send: &Callback<Msg>) -> Html {
             <h1>{ lang.text("name-title") }</h1>
             <p class="lead">{ lang.text("name-hint") }</p>
             <form class="button-row" {onsubmit}>
-                <input id="learner" type="text" value={room.name.clone()} {oninput} maxlength="60"
-                    required={room.is_handed_out()} autocomplete="name" data-testid="learner"
+                <input id="learner" type="text" value={classroom.name.clone()} {oninput}
+                    maxlength="60" required={classroom.is_handed_out()} autocomplete="name"
+                    data-testid="learner"
                     aria-label={lang.text("name-title")} />
                 <button type="submit" class="primary" data-testid="submit-name">
                     { lang.text("lesson-continue") }
                 </button>
             </form>
-            <div class="button-row">{ for room.learners.others().map(|name| html! {
+            <div class="button-row">{ for classroom.learners.others().map(|name| html! {
                 <button type="button" data-testid="other-learner"
                     onclick={sends(send, ProgressMsg::Select(name.to_owned()).into())}>
                     { text!(lang, "name-continue-as", name) }
@@ -40,8 +43,10 @@ pub(super) fn name(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
+/// The learner's name with a button to change it. Empty for an anonymous learner.
 pub(super) fn learner(model: &Model, send: &Callback<Msg>) -> Html {
-    let (lang, name) = (model.lang, model.classroom.learners.name());
+    let lang = model.lang;
+    let name = model.classroom.learners.name();
     html! {
         if !name.is_empty() {
             <p class="learner">
@@ -57,7 +62,8 @@ pub(super) fn learner(model: &Model, send: &Callback<Msg>) -> Html {
 
 /// The overview's section that saves, loads and resets the progress.
 pub(super) fn section(model: &Model, send: &Callback<Msg>) -> Html {
-    let (lang, room) = (model.lang, &model.classroom);
+    let lang = model.lang;
+    let classroom = &model.classroom;
     let load = send.reform(|(_, text)| ProgressMsg::Load(text).into());
     let button = |label, id, msg| button(lang.text(label).to_owned(), id, msg, send);
     html! {
@@ -67,29 +73,33 @@ pub(super) fn section(model: &Model, send: &Callback<Msg>) -> Html {
             <div class="button-row">
                 { button("overview-save", "save-progress", ProgressMsg::Save) }
                 { file_button(lang.text("overview-load"), "load-progress", false, load) }
-                if room.learners.name().is_empty() {
+                if classroom.learners.name().is_empty() {
                     { button("name-enter", "enter-name", ProgressMsg::AskName) }
                 }
                 { button("overview-reset", "reset-progress", ProgressMsg::AskReset) }
             </div>
-            { for room.question.iter().map(|it| question(model, it, send)) }
-            <p role="status">if room.is_loaded { { lang.text("overview-loaded") } }</p>
+            { for classroom.question.iter().map(|pending| question(model, pending, send)) }
+            <p role="status">if classroom.is_loaded { { lang.text("overview-loaded") } }</p>
         </section>
     }
 }
 
-fn question(model: &Model, question: &Question, send: &Callback<Msg>) -> Html {
-    let (lang, own) = (model.lang, model.classroom.learners.name());
-    let (asked, mut answers) = match question {
+/// Asks the learner to confirm a reset, or to decide whose progress a loaded file with another
+/// learner's name becomes.
+fn question(model: &Model, confirmation: &Question, send: &Callback<Msg>) -> Html {
+    let lang = model.lang;
+    let current_name = model.classroom.learners.name();
+    // An answer is its button's label, test ID and message.
+    let (prompt, mut answers) = match confirmation {
         Question::Whose(loaded) => {
             let name = &loaded.learner;
-            let theirs = text!(lang, "name-continue-as", name);
-            let mine = text!(lang, "overview-add-to", name = own);
+            let switch_label = text!(lang, "name-continue-as", name);
+            let merge_label = text!(lang, "overview-add-to", name = current_name);
             let answers = vec![
-                (theirs, "load-as-theirs", ProgressMsg::LoadAsTheirs),
-                (mine, "load-as-mine", ProgressMsg::LoadAsMine),
+                (switch_label, "load-as-theirs", ProgressMsg::LoadAsTheirs),
+                (merge_label, "load-as-mine", ProgressMsg::LoadAsMine),
             ];
-            (text!(lang, "overview-whose", name, own), answers)
+            (text!(lang, "overview-whose", name, own = current_name), answers)
         }
         Question::Reset => {
             let reset = (text!(lang, "overview-reset-yes"), "confirm-reset", ProgressMsg::Reset);
@@ -99,7 +109,7 @@ fn question(model: &Model, question: &Question, send: &Callback<Msg>) -> Html {
     answers.push((text!(lang, "overview-cancel"), "cancel-question", ProgressMsg::Cancel));
     html! {
         <div id={QUESTION} class="own-note" role="group" tabindex="-1" aria-labelledby="asked">
-            <p id="asked">{ asked }</p>
+            <p id="asked">{ prompt }</p>
             <div class="button-row">
                 { for answers.into_iter().map(|(label, id, msg)| button(label, id, msg, send)) }
             </div>
@@ -107,14 +117,15 @@ fn question(model: &Model, question: &Question, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// Says that the progress is not stored, and offers its file; or that a part of it was damaged.
+/// Warns that the progress could not be stored and offers it as a file, or that it was damaged.
 pub(super) fn warnings(model: &Model, send: &Callback<Msg>) -> Html {
-    let (lang, learners) = (model.lang, &model.classroom.learners);
+    let lang = model.lang;
+    let learners = &model.classroom.learners;
     html! {
         <>
-            if let Some(why) = &learners.not_stored {
+            if let Some(error) = &learners.not_stored {
                 <div class="problem" role="alert" data-testid="progress-unsaved">
-                    <p>{ why.get(lang) }</p>
+                    <p>{ error.get(lang) }</p>
                     <div class="button-row">
                         { button(text!(lang, "overview-save"), "download-progress",
                             ProgressMsg::Save, send) }

@@ -1,4 +1,5 @@
-//! The own lessons and courses: their list on the overview, and the warnings about storing them.
+//! Own lessons and courses, which users write or import and this browser stores: their list on the
+//! overview, and the warnings about storing them.
 
 use text::text;
 use yew::{Callback, Html, html};
@@ -9,27 +10,28 @@ use crate::model::classroom::SHELF_HEADING;
 use crate::model::classroom::shelf::Item;
 use crate::model::{ClassroomMsg, Model, Msg};
 
-/// The list, with the button that opens a file from a trainer.
+/// The list, a button that imports a trainer's file, and Undo for the last removal.
 pub(super) fn list(model: &Model, send: &Callback<Msg>) -> Html {
-    let (lang, shelf) = (model.lang, &model.classroom.shelf);
+    let lang = model.lang;
+    let own_lessons = &model.classroom.shelf;
     let open = send.reform(|(_, text)| ClassroomMsg::OpenFile(text).into());
     html! {
         <section class="own-shelf">
             <h2 id={SHELF_HEADING} tabindex="-1">{ lang.text("own-title") }</h2>
             <p>{ lang.text("own-hint") }</p>
-            if !shelf.items().is_empty() {
+            if !own_lessons.items().is_empty() {
                 <ul class="own-rows" data-testid="own-items">
-                    { for shelf.items().iter().map(|it| item(model, it, send)) }
+                    { for own_lessons.items().iter().map(|own_item| item(model, own_item, send)) }
                 </ul>
             }
             <div class="button-row">
                 { file_button(lang.text("own-open"), "open-course", false, open) }
                 <span role="status">
-                    { for shelf.removed.iter().map(|it| {
-                        text!(lang, "own-removed", title = it.title(lang))
+                    { for own_lessons.removed.iter().map(|removed| {
+                        text!(lang, "own-removed", title = removed.title(lang))
                     }) }
                 </span>
-                if shelf.removed.is_some() {
+                if own_lessons.removed.is_some() {
                     <button type="button" class="screen-link" data-testid="restore-own"
                         onclick={sends(send, ClassroomMsg::Restore.into())}>
                         { lang.text("own-restore") }
@@ -40,18 +42,21 @@ pub(super) fn list(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
+/// An own lesson or course, with links that open, edit, download and remove it. A course is edited
+/// on the trainer's page.
 fn item(model: &Model, item: &Item, send: &Callback<Msg>) -> Html {
-    let (lang, id) = (model.lang, &item.id);
-    let (kind, page) =
+    let lang = model.lang;
+    let id = &item.id;
+    let (kind_key, edit_page) =
         if item.is_course() { ("own-course", "trainer") } else { ("lesson-own", "write") };
     html! {
         <li key={id.clone()}>
             <span>
                 <a href={format!("?own={id}")}>{ item.title(lang) }</a>{ " " }
-                <small>{ lang.text(kind) }</small>
+                <small>{ lang.text(kind_key) }</small>
             </span>
             <span class="button-row" role="group" aria-label={item.title(lang)}>
-                <a class="screen-link" href={format!("?page={page}&own={id}")}>
+                <a class="screen-link" href={format!("?page={edit_page}&own={id}")}>
                     { lang.text("own-edit") }
                 </a>
                 <button type="button" class="screen-link"
@@ -67,15 +72,17 @@ fn item(model: &Model, item: &Item, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// Offers what the browser has not stored as files, and says if the open text became a copy.
+/// Offers a download of each item that the browser could not store, and says if the open lesson has
+/// become a copy.
 pub(super) fn warnings(model: &Model, send: &Callback<Msg>) -> Html {
-    let (lang, shelf) = (model.lang, &model.classroom.shelf);
+    let lang = model.lang;
+    let own_lessons = &model.classroom.shelf;
     html! {
         <>
-            if shelf.unsaved().next().is_some() {
+            if own_lessons.unsaved().next().is_some() {
                 <div class="problem" role="alert" data-testid="own-unsaved">
                     <p>{ lang.text("own-unsaved") }</p>
-                    <div class="button-row">{ for shelf.unsaved().map(|item| html! {
+                    <div class="button-row">{ for own_lessons.unsaved().map(|item| html! {
                         <button type="button" data-testid="download-own"
                             onclick={sends(send, ClassroomMsg::Download(item.id.clone()).into())}>
                             { text!(lang, "own-download", title = item.title(lang)) }
@@ -83,7 +90,7 @@ pub(super) fn warnings(model: &Model, send: &Callback<Msg>) -> Html {
                     }) }</div>
                 </div>
             }
-            if shelf.is_forked {
+            if own_lessons.is_forked {
                 <p class="own-note" role="status" data-testid="own-forked">
                     { lang.text("own-forked") }
                 </p>

@@ -1,4 +1,5 @@
-//! The trainer's page, with the answers and their table.
+//! The trainer's page. The trainer hands out lessons, and collects the learners' *answers*: links
+//! or files with their runs, which are replayed to fill a table of results.
 
 use course::class::{self, Assessment, Row, Table};
 use text::{Lang, text};
@@ -28,10 +29,11 @@ pub(super) fn page(model: &Model, trainer: &Trainer, send: &Callback<Msg>) -> Ht
     }
 }
 
+/// Takes answers as pasted text or as files, with buttons that check and clear them.
 fn answers(model: &Model, answers: &Answers, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let oninput = send.reform(|event: InputEvent| TrainerMsg::Input(files::text_of(&event)).into());
-    let chosen = send.reform(|(name, text)| TrainerMsg::File(name, text).into());
+    let on_file = send.reform(|(name, text)| TrainerMsg::File(name, text).into());
     html! {
         <section>
             <h2>{ lang.text("trainer-answers") }</h2>
@@ -45,7 +47,7 @@ fn answers(model: &Model, answers: &Answers, send: &Callback<Msg>) -> Html {
                     onclick={sends(send, TrainerMsg::Check(Budget::Usual).into())}>
                     { lang.text("trainer-check") }
                 </button>
-                { file_button(lang.text("trainer-files"), "answer-files", true, chosen) }
+                { file_button(lang.text("trainer-files"), "answer-files", true, on_file) }
                 if !answers.is_empty() {
                     <button type="button" class="screen-link" data-testid="clear-answers"
                         onclick={sends(send, TrainerMsg::ClearAnswers.into())}>
@@ -60,12 +62,14 @@ fn answers(model: &Model, answers: &Answers, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The table's result in a sentence. Answers that are not checked count neither way.
+/// The table's result in one sentence. Unchecked answers count as neither solved nor unsolved.
 fn summary(table: &Table, lang: Lang) -> String {
     let count = |result| table.rows().iter().filter(|row| row.result == result).count();
-    let (done, unchecked) = (table.rows().len(), count(Assessment::NotChecked));
-    let (solved, all) = (count(Assessment::Solved), done - unchecked);
-    if 0 < table.waiting() {
+    let done = table.rows().len();
+    let unchecked = count(Assessment::NotChecked);
+    let solved = count(Assessment::Solved);
+    let all = done - unchecked;
+    if table.waiting() > 0 {
         text!(lang, "trainer-checking", done, all = done + table.waiting())
     } else if done == 0 {
         text!(lang, "trainer-no-answers")
@@ -76,11 +80,15 @@ fn summary(table: &Table, lang: Lang) -> String {
     }
 }
 
+/// The table of results with its summary. When checking has ended, buttons save it as CSV, and
+/// check without a limit if an answer exceeded the replay budget.
 fn table(model: &Model, answers: &Answers, send: &Callback<Msg>) -> Html {
-    let (lang, table, lab) = (model.lang, answers.table.as_ref(), model.lab_address());
+    let lang = model.lang;
+    let table = answers.table.as_ref();
+    let lab_url = model.lab_address();
     let rows = table.map(Table::rows).unwrap_or_default();
     html! {
-        <section id={RESULTS} class={table.map(|_| "class-results")} tabindex="-1">
+        <section id={RESULTS} class={table.is_some().then_some("class-results")} tabindex="-1">
             <div class="button-row">
                 <strong role="status" data-testid="class-status">
                     { for table.map(|table| summary(table, lang)) }
@@ -104,11 +112,13 @@ fn table(model: &Model, answers: &Answers, send: &Callback<Msg>) -> Html {
                     <table data-testid="class-table">
                         <thead>
                             <tr>
-                                { for class::headings(lang).map(|it| html! { <th>{ it }</th> }) }
+                                { for class::headings(lang).map(|heading| html! {
+                                    <th>{ heading }</th>
+                                }) }
                                 <th>{ lang.text("trainer-replay") }</th>
                             </tr>
                         </thead>
-                        <tbody>{ for rows.iter().map(|it| row(model, it, &lab)) }</tbody>
+                        <tbody>{ for rows.iter().map(|entry| row(model, entry, &lab_url)) }</tbody>
                     </table>
                 </div>
             }
@@ -116,8 +126,10 @@ fn table(model: &Model, answers: &Answers, send: &Callback<Msg>) -> Html {
     }
 }
 
-fn row(model: &Model, row: &Row, lab: &str) -> Html {
-    let (lang, result) = (model.lang, row.result_text(model.lang));
+/// One answer's cells, with the result cell colored, and a link that replays the run in the lab.
+fn row(model: &Model, row: &Row, lab_url: &str) -> Html {
+    let lang = model.lang;
+    let result = row.result_text(lang);
     let tone = match row.result {
         Assessment::Solved if !row.reason.is_empty() => "open",
         Assessment::Solved => "met",
@@ -131,7 +143,7 @@ fn row(model: &Model, row: &Row, lab: &str) -> Html {
             }) }
             <td>
                 if let Some(link) = &row.replay {
-                    <a href={format!("{lab}#{link}")} target="_blank" rel="noopener">
+                    <a href={format!("{lab_url}#{link}")} target="_blank" rel="noopener">
                         { lang.text("trainer-replay") }
                     </a>
                 }

@@ -1,4 +1,5 @@
-//! The answers that a trainer has collected, and their table. The tab keeps them over a reload.
+//! The learners' answers that a trainer has collected, as a pasted chat or as files, and the table
+//! in which they are judged. The tab's `sessionStorage` keeps the answers over a reload.
 
 use course::class::{self, BUDGET, Lessons, Submission, Table};
 
@@ -12,39 +13,54 @@ const KEY: &str = "regionscope.answers.1";
 /// The chat and the files, and the table that was last made of them.
 #[derive(Default)]
 pub(crate) struct Answers {
+    /// The pasted chat, which contains links to answers.
     pub(crate) pasted: String,
+    /// The name and the text of each file.
     pub(crate) files: Vec<(String, FileText)>,
     /// `None` before the first check.
     pub(crate) table: Option<Table>,
-    /// Whether the table was complete before the page was loaded. One that was not is not begun
-    /// again by itself, since one of its answers may have crashed the page.
+    /// Whether the table was complete before the page was loaded. An incomplete check is not
+    /// repeated automatically, since one of its answers may have crashed the page.
     pub(super) was_checked: bool,
-    /// Whether the browser has refused to keep them.
+    /// Whether the browser has refused to store the answers.
     pub(crate) is_unsaved: bool,
 }
 
 impl Answers {
+    /// Reads the answers that [`Self::store`] has written. A damaged value is read as far as it
+    /// goes.
     pub(crate) fn load(tab: &impl Area) -> Answers {
         let stored = tab.get(KEY).unwrap_or_default();
         let mut rest = stored.as_str();
-        let mut next = || {
-            let (length, after) = rest.split_once('\n')?;
-            let (text, after) = after.split_at_checked(length.parse().ok()?)?;
-            rest = after;
+        // Each text follows a line with its length in bytes.
+        let mut next_text = || {
+            let (length, after_length) = rest.split_once('\n')?;
+            let (text, after_text) = after_length.split_at_checked(length.parse().ok()?)?;
+            rest = after_text;
             Some(text.to_owned())
         };
-        let (was_checked, pasted) = (next().is_some_and(|it| it == "true"), next());
-        let files = std::iter::from_fn(|| Some((next()?, Ok(next()?)))).collect();
-        Answers { pasted: pasted.unwrap_or_default(), files, was_checked, ..Answers::default() }
+
+        let was_checked = next_text().as_deref() == Some("true");
+        let pasted = next_text().unwrap_or_default();
+        let mut files = Vec::new();
+        while let Some(name) = next_text()
+            && let Some(text) = next_text()
+        {
+            files.push((name, Ok(text)));
+        }
+        Answers { pasted, files, was_checked, ..Answers::default() }
     }
 
+    /// Writes the answers to the tab's storage, each text after a line with its length. If there
+    /// are none, or the browser refuses them, removes the outdated value.
     pub(crate) fn store(&mut self, tab: &impl Area) {
         let is_checked = (self.table.is_some() && !self.is_checking()).to_string();
         let mut texts = vec![is_checked.as_str(), self.pasted.as_str()];
         for (name, text) in &self.files {
             texts.extend([name.as_str(), text.as_deref().unwrap_or_default()]);
         }
-        let value = String::from_iter(texts.iter().map(|it| format!("{}\n{it}", it.len())));
+        let value: String = texts.iter().map(|text| format!("{}\n{text}", text.len())).collect();
+
         self.is_unsaved = !self.is_empty() && !tab.set(KEY, &value);
         if self.is_empty() || self.is_unsaved {
             tab.remove(KEY);
@@ -56,21 +72,26 @@ impl Answers {
     }
 
     pub(crate) fn is_checking(&self) -> bool {
-        self.table.as_ref().is_some_and(|table| 0 < table.waiting())
+        self.table.as_ref().is_some_and(|table| table.waiting() > 0)
     }
 
+    /// Starts a new table, and queues all answers in it, to be judged against these `lessons`. A
+    /// file that could not be read gets a row with its error.
     pub(super) fn check(&mut self, lessons: Lessons, budget: Budget) {
         let budget = match budget {
             Budget::Usual => Some(BUDGET),
             Budget::Unlimited => None,
         };
         let table = self.table.insert(Table::with_budget(lessons, budget));
-        class::split(&self.pasted).into_iter().for_each(|answer| table.enqueue(answer));
+
+        for answer in class::split(&self.pasted) {
+            table.enqueue(answer);
+        }
         for (name, text) in &self.files {
             table.enqueue(match text {
                 Ok(text) => Submission::file(name, text),
-                Err(why) => {
-                    Submission { line: 0, sender: name.clone(), opened: Err((*why).into()) }
+                Err(error) => {
+                    Submission { line: 0, sender: name.clone(), opened: Err((*error).into()) }
                 }
             });
         }

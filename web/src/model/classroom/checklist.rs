@@ -3,13 +3,13 @@
 use scenario::Request;
 use sim::{Command, PdCommand};
 
-/// The element that gets the focus when the checklist holds a command back.
+/// The ID of the element that gets the focus when the checklist holds a command back.
 pub(crate) const CHECKLIST: &str = "checklist";
 
-/// The element with a step's command, which gets the focus with the last tick.
+/// The ID of the element with a step's command, which gets the focus with the last tick.
 pub(crate) const RELEASED: &str = "released";
 
-/// The texts of the items: mounts, backups, and who must agree.
+/// The text keys of the items: mounts, backups, and who must agree.
 pub(crate) const ITEMS: [&str; 3] = ["checklist-mounts", "checklist-backups", "checklist-consent"];
 
 /// The learner's ticks. A step and the task each begin with none.
@@ -22,7 +22,7 @@ pub(crate) struct Checklist {
 }
 
 impl Checklist {
-    /// Whether the request gives up stores, and an item is still open.
+    /// Whether the request is an unsafe recovery, and an item is not ticked yet.
     pub(crate) fn holds_back(&self, request: &Request) -> bool {
         is_unsafe_recovery(request) && self.ticked.contains(&false)
     }

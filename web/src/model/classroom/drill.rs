@@ -1,17 +1,18 @@
-//! An on-call drill. Until its debrief the page shows the symptom and what the real tools would
-//! show, and nothing that only a simulator can know.
+//! An on-call *drill*: the learner has to find and repair an unknown fault. Until the *debrief*,
+//! which judges the attempt, the cluster is hidden: the page shows only the symptoms and what the
+//! real tools would show, and refuses requests that only a simulator could serve.
 
 use course::drill::Review;
 use course::{Debrief, Drill};
 use scenario::{Query, Request, Run, Text, is_change};
-use sim::{Command, Millis, PdCommand};
+use sim::{Cluster, Command, Millis, PdCommand};
 use text::Lang;
 
 use crate::model::console::answers;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum DrillMsg {
-    /// The learner takes the drill of this ID for the cause.
+    /// The learner names the cause, by the ID of the drill that has it.
     Name(&'static str),
     Finish,
     /// Do a slice of the review of the commands.
@@ -21,15 +22,18 @@ pub(crate) enum DrillMsg {
     Restart,
 }
 
+/// The state of an open drill, apart from its run.
 pub(crate) struct OnCall {
     pub(crate) drill: Drill,
     pub(crate) opening: Opening,
+    /// The causes to choose from, each with the ID of its drill.
     pub(crate) causes: Vec<(&'static str, Text)>,
+    /// The judgement and the review of the learner's commands, once the drill is finished.
     pub(crate) debrief: Option<(Debrief, Review)>,
 }
 
 impl OnCall {
-    /// `start` is the drill's run where the learner takes over.
+    /// Opens a drill. `start` is its run at the moment at which the learner takes over.
     pub(crate) fn new(drill: Drill, start: &Run) -> OnCall {
         OnCall {
             drill,
@@ -44,37 +48,47 @@ impl OnCall {
 pub(crate) struct Opening {
     /// The names of the alerts that fire, gravest first.
     pub(crate) alerts: Vec<&'static str>,
-    /// A user's paste in the ticket: the query with which the story ends, or one that
-    /// TiFlash cannot answer, and its answer.
+    /// The failing query and its answer, as a user has pasted them into the ticket.
     pub(crate) pasted: Option<(String, String)>,
 }
 
 impl Opening {
+    /// Collects the symptoms from the run at the moment at which the learner takes over.
     fn of(run: &Run) -> Opening {
         let cluster = &run.worlds()[0].cluster;
-        let mut alerts = Vec::from_iter(cluster.monitor().alerts().map(|alert| alert.rule.name()));
+        let mut alerts: Vec<_> =
+            cluster.monitor().alerts().map(|alert| alert.rule.name()).collect();
         // A rule fires once for each instance.
         alerts.dedup();
-        let mut pasted = None;
-        if let Some(last) = run.issued().last()
-            && let Request::Query(_) = last.request
-            // Real tools answer in English.
-            && let Some(answer) = answers(run, run.issued().len() - 1, Lang::En).pop()
-        {
-            pasted = Some((run.scenario().named(&last.request), answer.text));
-        }
-        // The console has no session variables, so the story cannot end with this statement.
-        for table in cluster.tidb().tables().filter(|table| table.awaits_tiflash()) {
-            if let Err(error) = cluster.query_tiflash(table.id) {
-                let engines = "SET tidb_isolation_read_engines = 'tiflash';";
-                let query = format!("{engines} SELECT COUNT(*) FROM {};", table.name);
-                pasted.get_or_insert((query, error.to_string()));
-            }
-        }
-        Opening { alerts, pasted }
+        Opening { alerts, pasted: closing_query(run).or_else(|| failing_tiflash_query(cluster)) }
     }
 }
 
+/// The query with which the drill's story ends, if it ends with one, and its answer.
+fn closing_query(run: &Run) -> Option<(String, String)> {
+    let last = run.issued().last()?;
+    if !matches!(last.request, Request::Query(_)) {
+        return None;
+    }
+    // Real tools answer in English.
+    let answer = answers(run, run.issued().len() - 1, Lang::En).pop()?;
+    Some((run.scenario().named(&last.request), answer.text))
+}
+
+/// A query that TiFlash cannot answer, and its error. It needs a session variable, which the
+/// console does not have, so the story cannot end with it.
+fn failing_tiflash_query(cluster: &Cluster) -> Option<(String, String)> {
+    for table in cluster.tidb().tables().filter(|table| table.awaits_tiflash()) {
+        if let Err(error) = cluster.query_tiflash(table.id) {
+            let engines = "SET tidb_isolation_read_engines = 'tiflash';";
+            let query = format!("{engines} SELECT COUNT(*) FROM {};", table.name);
+            return Some((query, error.to_string()));
+        }
+    }
+    None
+}
+
+/// Whether a query exists only in the simulator, and would give the fault away.
 fn reveals_faults(query: &Query) -> bool {
     if let Query::Piped(query, _) = query {
         return reveals_faults(query);
@@ -85,8 +99,8 @@ fn reveals_faults(query: &Query) -> bool {
 /// The cause whose repair is no command of an operator: only the network team can mend a link.
 pub(crate) const PARTITION: &str = "drill-partition";
 
-/// The text key of the reason why a concealed cluster refuses a request: no real cluster answers
-/// the query, or it is the `heal` that ends every fault.
+/// The text key of the reason why a hidden cluster refuses a request, or `None` if it accepts it.
+/// It refuses the queries that no real cluster answers, and the `heal` that ends every fault.
 pub(crate) fn refusal(request: &Request) -> Option<&'static str> {
     if matches!(request, Request::Query(query) if reveals_faults(query)) {
         Some("oncall-not-real")
@@ -97,17 +111,22 @@ pub(crate) fn refusal(request: &Request) -> Option<&'static str> {
     }
 }
 
-/// The same in a drill, which takes only real commands, and a change only after a cause is `named`.
-/// It does not depend on the true cause, so a refusal gives nothing away.
-pub(crate) fn refusal_in_drill(request: &Request, named: Option<&str>) -> Option<&'static str> {
+/// The text key of the reason why a drill refuses a request, or `None` if it accepts it. A drill
+/// takes only real commands, and a change only after the learner has named a cause. The answer does
+/// not depend on the true cause, so a refusal gives nothing away.
+pub(crate) fn refusal_in_drill(
+    request: &Request,
+    named_cause: Option<&str>,
+) -> Option<&'static str> {
     let Request::Command(command) = request else { return refusal(request) };
-    // TiUP's commands for the whole of PD are read as these two.
+    // TiUP's commands for the whole of PD are parsed as these two.
     let is_tiup = matches!(command, Command::Pd(PdCommand::StartPd | PdCommand::StopPd));
-    if named == Some(PARTITION) && matches!(command, Command::Heal(_)) {
+    if named_cause == Some(PARTITION) && matches!(command, Command::Heal(_)) {
+        // No real command mends a network link, so `heal` stands for the network team.
         refusal(request)
     } else if !request.is_real() && !is_tiup {
         Some("oncall-not-real")
-    } else if named.is_none() && is_change(request) {
+    } else if named_cause.is_none() && is_change(request) {
         Some("oncall-name-first")
     } else {
         None

@@ -1,5 +1,6 @@
-//! The author's page: a form for a lesson that is made from a run, the lesson's text, and what is
-//! wrong with it. The preview is an embedded lesson in a frame.
+//! The editor of own lessons. The author fills in a form, whose content is a [`Draft`] made from a
+//! run, or edits the lesson's text directly. Each change is parsed, stored among the own lessons,
+//! and previewed in a frame. "Check" plays the lesson to find its flaws.
 
 use course::author::Draft;
 use course::{Course, Flaw, Handout, Lesson};
@@ -9,15 +10,18 @@ use sim::Release;
 use sim::sorted::Order;
 use view::Lang;
 
-use super::shelf::{Item, Shelf, file_name, missing};
+use super::shelf::{Shelf, file_name, missing};
 use super::{Classroom, Page};
 use crate::model::file::FileText;
+use crate::model::share::word;
 use crate::model::{Effect, Update};
 
 /// The lesson that a new author starts from.
 pub(crate) const EXAMPLE: &str = include_str!("example.scn");
 /// The pause in typing after which the preview follows, in milliseconds.
 const PREVIEW_AFTER_MS: u32 = 400;
+/// The delay before "Check" blocks the page, so that the page can first say that it is running.
+const CHECK_AFTER_MS: u32 = 30;
 /// The variants that "Check" plays.
 const CHECKED_VARIANTS: [u32; 3] = [0, 1, 2];
 
@@ -28,6 +32,18 @@ pub(crate) enum Field {
     StepText(usize),
     Task,
     Hint,
+}
+
+impl Field {
+    fn in_draft(self, draft: &mut Draft) -> &mut String {
+        match self {
+            Field::Title => &mut draft.title,
+            Field::StepTitle(step) => &mut draft.steps[step].title,
+            Field::StepText(step) => &mut draft.steps[step].text,
+            Field::Task => &mut draft.task,
+            Field::Hint => &mut draft.hint,
+        }
+    }
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -44,11 +60,11 @@ pub(crate) enum EditorMsg {
     /// Show the text, or else the form.
     ShowText(bool),
     Input(String),
-    /// Go on with another lesson. This one stays on the shelf.
+    /// Continue with another lesson. This one stays among the own lessons.
     Open(Source),
     /// Show the preview, unless the text has changed since this revision.
     Preview(u32),
-    /// Say that the check has begun, and then make it.
+    /// Show that the check is running, and send `Check` shortly after.
     BeginCheck,
     Check,
     GoToLine(usize),
@@ -58,17 +74,17 @@ pub(crate) enum EditorMsg {
     Packed(Option<String>),
 }
 
-/// Where the lesson comes from that the editor goes on with.
+/// Where a lesson that the editor opens comes from.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Source {
     Example,
-    /// The shelf's item of this ID.
+    /// The own lesson with this ID.
     Shelf(String),
     /// A lesson or a course, as a file or a link.
     File(FileText),
     /// The link of a run, for a new form.
     Run(String),
-    /// The form of the open lesson, whose text was edited since.
+    /// A new lesson from the form of the open one, whose text was edited since.
     Form,
 }
 
@@ -100,6 +116,7 @@ pub(crate) struct Editor {
     /// Why a run, a file or the HTML file failed.
     pub(crate) problem: Option<Text>,
     pub(crate) is_packing: bool,
+    /// Counts the changes of the text, so that an outdated preview is skipped.
     revision: u32,
 }
 
@@ -108,28 +125,33 @@ fn parse(text: &str) -> Result<Parsed, ParseError> {
     Ok(Parsed { title: lesson.scenario(0)?.title, link: lesson.link(), lesson })
 }
 
+/// Replays the run in a link, and makes the form for a lesson with this ID from it.
 fn draft_of(link: &str, id: &str, lang: Lang) -> Result<Draft, Text> {
     let saved = Opened::from_link(link).map_err(|error| error.text())?.saved;
-    let run = Run::replay(saved.scenario, &saved.record);
-    let mut draft = Draft::of(&run.map_err(|problem| Text::of(|lang| problem.text(lang)))?, id);
+    let run = Run::replay(saved.scenario, &saved.record)
+        .map_err(|problem| Text::of(|lang| problem.text(lang)))?;
+    let mut draft = Draft::of(&run, id);
     draft.lang = lang;
     offer_goals(&mut draft);
     Ok(draft)
 }
 
-/// The goals that a draft can have. It gets the first if it has none that the solution brings
-/// about, so that it has a preview and starts unsolved.
+/// Returns the goals that a draft can have: those that its solution achieves, and those that it
+/// only preserves. Drops any other goals from the draft.
 fn offer_goals(draft: &mut Draft) -> (Vec<Check>, Vec<Check>) {
-    let (new, kept) = draft.goals_by_change();
-    let lines = Vec::from_iter(new.iter().chain(&kept).map(Check::to_string));
-    draft.goals.retain(|goal| lines.contains(goal));
-    if !new.iter().any(|goal| draft.goals.contains(&goal.to_string())) {
-        draft.goals = Vec::from_iter(lines.into_iter().next());
+    let (achieved, preserved) = draft.goals_by_change();
+    let offered: Vec<String> = achieved.iter().chain(&preserved).map(Check::to_string).collect();
+    draft.goals.retain(|goal| offered.contains(goal));
+
+    // The task has to start unsolved, and the preview needs a goal, so the first is the default.
+    if !achieved.iter().any(|goal| draft.goals.contains(&goal.to_string())) {
+        draft.goals = offered.into_iter().take(1).collect();
     }
-    (new, kept)
+    (achieved, preserved)
 }
 
 impl Editor {
+    /// An editor for a lesson's text. It shows the form if `draft` still produces this very text.
     fn new(text: String, draft: Option<Draft>) -> Editor {
         let form_fits = draft.as_ref().is_some_and(|draft| draft.text() == text);
         Editor {
@@ -146,61 +168,73 @@ impl Editor {
         }
     }
 
-    /// The example, under an ID of its own. It reaches the shelf with its first change.
-    fn example(shelf: &mut Shelf) -> Editor {
-        let id = shelf.new_id(false);
+    /// Opens the example under a new ID. It is stored only with its first change.
+    fn example(own_lessons: &mut Shelf) -> Editor {
+        let id = own_lessons.new_id(false);
         let text = EXAMPLE.replacen("my-lesson", &id, 1);
-        shelf.set_open(Some(id));
+        own_lessons.set_open(Some(id));
         Editor::new(text, None)
     }
 
-    fn of_item(id: String, shelf: &mut Shelf) -> Result<Editor, Text> {
-        let item = shelf.get(&id).filter(|item| !item.is_course()).ok_or_else(missing)?;
+    /// Opens the own lesson with this ID.
+    fn of_item(id: String, own_lessons: &mut Shelf) -> Result<Editor, Text> {
+        let item = own_lessons.get(&id).filter(|item| !item.is_course()).ok_or_else(missing)?;
         let editor = Editor::new(item.text.clone(), Draft::from_stored(&item.form));
-        shelf.set_open(Some(id));
+        own_lessons.set_open(Some(id));
         Ok(editor)
     }
 
-    fn of_draft(draft: Draft, shelf: &mut Shelf) -> Editor {
-        shelf.set_open(Some(draft.id.clone()));
-        shelf.write(draft.text(), draft.stored());
+    /// Stores the lesson of a new form, and opens it.
+    fn of_draft(draft: Draft, own_lessons: &mut Shelf) -> Editor {
+        own_lessons.set_open(Some(draft.id.clone()));
+        own_lessons.write(draft.text(), draft.stored());
         Editor::new(draft.text(), Some(draft))
     }
 
-    /// Opens a scenario file even if it has mistakes. Of a course, the shelf gets each own lesson.
-    fn of_file(text: String, shelf: &mut Shelf) -> Result<Editor, Text> {
+    /// Imports a file or a link, and opens its first own lesson. Of a course, each own lesson is
+    /// imported.
+    fn of_file(text: String, own_lessons: &mut Shelf) -> Result<Editor, Text> {
+        // A plain lesson file is not parsed here, so that the author can correct its mistakes.
         if !Course::is_file(&text) && Opened::from_address(&text).is_none() {
-            return Editor::of_item(shelf.add(text), shelf);
+            return Editor::of_item(own_lessons.add(text), own_lessons);
         }
+
         let handout = Handout::read(&text)?;
-        let own = handout.lessons().iter().filter(|lesson| !lesson.is_built_in());
-        let ids = Vec::from_iter(own.map(|lesson| shelf.add(lesson.source().to_owned())));
-        let none = || Text::of(|lang| lang.text("editor-no-own-lesson").into());
-        Editor::of_item(ids.into_iter().next().ok_or_else(none)?, shelf)
+        let mut first_id = None;
+        for lesson in handout.lessons().iter().filter(|lesson| !lesson.is_built_in()) {
+            let id = own_lessons.add(lesson.source().to_owned());
+            first_id.get_or_insert(id);
+        }
+        let id = first_id.ok_or_else(|| word("editor-no-own-lesson"))?;
+        Editor::of_item(id, own_lessons)
     }
 
-    fn of(&self, source: Source, shelf: &mut Shelf, lang: Lang) -> Result<Editor, Text> {
+    /// Returns a new editor for the lesson from `source`, or why it cannot be opened.
+    fn of(&self, source: Source, own_lessons: &mut Shelf, lang: Lang) -> Result<Editor, Text> {
         match (source, &self.draft) {
-            (Source::Shelf(id), _) => Editor::of_item(id, shelf),
-            (Source::File(text), _) => Editor::of_file(text?, shelf),
+            (Source::Shelf(id), _) => Editor::of_item(id, own_lessons),
+            (Source::File(text), _) => Editor::of_file(text?, own_lessons),
             (Source::Run(link), _) => {
-                Ok(Editor::of_draft(draft_of(&link, &shelf.new_id(false), lang)?, shelf))
+                let draft = draft_of(&link, &own_lessons.new_id(false), lang)?;
+                Ok(Editor::of_draft(draft, own_lessons))
             }
             (Source::Form, Some(draft)) => {
+                // A new ID, so that the edited text stays stored, too.
                 let mut draft = draft.clone();
-                draft.id = shelf.new_id(false);
-                Ok(Editor::of_draft(draft, shelf))
+                draft.id = own_lessons.new_id(false);
+                Ok(Editor::of_draft(draft, own_lessons))
             }
-            (Source::Example, _) | (Source::Form, None) => Ok(Editor::example(shelf)),
+            (Source::Example, _) | (Source::Form, None) => Ok(Editor::example(own_lessons)),
         }
     }
 
-    /// The problems of the text, each with its line.
+    /// The text's syntax error, or else the flaws that "Check" has found, each with its line
+    /// number.
     pub(crate) fn problems(&self, lang: Lang) -> Vec<(usize, String)> {
         let mut problems = match (&self.parsed, &self.checked) {
             (Err(error), _) => vec![(error.line, error.problem.text(lang))],
-            (Ok(_), Checked::Found(findings)) => {
-                findings.iter().map(|it| (it.line, it.message.get(lang).to_owned())).collect()
+            (Ok(_), Checked::Found(flaws)) => {
+                flaws.iter().map(|flaw| (flaw.line, flaw.message.get(lang).to_owned())).collect()
             }
             (Ok(_), Checked::No | Checked::Running) => Vec::new(),
         };
@@ -210,14 +244,18 @@ impl Editor {
         problems
     }
 
+    /// Takes and parses a new text of the lesson. Returns the timer for its preview.
     fn set_text(&mut self, text: String) -> Vec<Effect> {
-        (self.parsed, self.checked, self.problem) = (parse(&text), Checked::No, None);
-        (self.text, self.revision) = (text, self.revision + 1);
+        self.parsed = parse(&text);
+        self.checked = Checked::No;
+        self.problem = None;
+        self.text = text;
+        self.revision += 1;
         self.form_fits = self.draft.as_ref().is_some_and(|draft| draft.text() == self.text);
         vec![Effect::After(PREVIEW_AFTER_MS, EditorMsg::Preview(self.revision).into())]
     }
 
-    /// Changes what the solution is played in, and so which goals can be offered.
+    /// Edits the form in a way that changes how the solution plays, and so which goals it offers.
     fn edit_run(&mut self, edit: impl FnOnce(&mut Draft)) -> Vec<Effect> {
         let Some(draft) = &mut self.draft else { return Vec::new() };
         edit(draft);
@@ -225,6 +263,7 @@ impl Editor {
         self.edit_form(|_| ())
     }
 
+    /// Edits the form, and replaces the lesson's text with the one that the form now produces.
     fn edit_form(&mut self, edit: impl FnOnce(&mut Draft)) -> Vec<Effect> {
         let Some(draft) = &mut self.draft else { return Vec::new() };
         edit(draft);
@@ -237,125 +276,148 @@ impl Editor {
         file_name(id, ending)
     }
 
-    fn update(&mut self, msg: EditorMsg, shelf: &mut Shelf, lang: Lang) -> Vec<Effect> {
-        let link = self.parsed.as_ref().ok().and_then(|parsed| parsed.link.clone().ok());
+    /// Handles a message of the editor, and returns its effects.
+    fn update(&mut self, msg: EditorMsg, own_lessons: &mut Shelf, lang: Lang) -> Vec<Effect> {
         match msg {
-            EditorMsg::Fill(field, text) => {
-                return self.edit_form(|draft| {
-                    *match field {
-                        Field::Title => &mut draft.title,
-                        Field::StepTitle(step) => &mut draft.steps[step].title,
-                        Field::StepText(step) => &mut draft.steps[step].text,
-                        Field::Task => &mut draft.task,
-                        Field::Hint => &mut draft.hint,
-                    } = text;
-                });
+            EditorMsg::Fill(field, text) => self.edit_form(|draft| *field.in_draft(draft) = text),
+            EditorMsg::TaskFrom(step) => self.edit_run(|draft| draft.task_from = step),
+            EditorMsg::SetRelease(release) => self.edit_run(|draft| draft.release = release),
+            EditorMsg::ToggleSetUp(index) => {
+                self.edit_run(|draft| draft.set_up[index].is_kept ^= true)
             }
-            EditorMsg::TaskFrom(step) => return self.edit_run(|draft| draft.task_from = step),
-            EditorMsg::SetRelease(release) => return self.edit_run(|it| it.release = release),
-            EditorMsg::ToggleSetUp(at) => return self.edit_run(|it| it.set_up[at].is_kept ^= true),
-            EditorMsg::ToggleGoal(goal) => {
-                return self.edit_form(|draft| match draft.goals.contains(&goal) {
-                    true => draft.goals.retain(|other| *other != goal),
-                    false => draft.goals.push(goal),
-                });
-            }
-            EditorMsg::ToggleVariants => return self.edit_form(|draft| draft.varies ^= true),
-            EditorMsg::SetInput(input) => return self.edit_form(|draft| draft.input = input),
-            EditorMsg::ShowText(shows_text) => self.shows_text = shows_text,
-            EditorMsg::Input(text) => return self.set_text(text),
-            EditorMsg::Open(source) => match self.of(source, shelf, lang) {
-                Ok(other) => {
-                    *self = Editor { revision: self.revision + 1, ..other };
-                    let preview = EditorMsg::Preview(self.revision).into();
-                    return vec![Effect::KeepOwn, Effect::After(0, preview)];
+            EditorMsg::ToggleGoal(goal) => self.edit_form(|draft| {
+                if draft.goals.contains(&goal) {
+                    draft.goals.retain(|other| *other != goal);
+                } else {
+                    draft.goals.push(goal);
                 }
-                Err(why) => self.problem = Some(why),
+            }),
+            EditorMsg::ToggleVariants => self.edit_form(|draft| draft.varies ^= true),
+            EditorMsg::SetInput(input) => self.edit_form(|draft| draft.input = input),
+            EditorMsg::ShowText(shows_text) => {
+                self.shows_text = shows_text;
+                Vec::new()
+            }
+            EditorMsg::Input(text) => self.set_text(text),
+            EditorMsg::Open(source) => self.switch_to(source, own_lessons, lang),
+            EditorMsg::Preview(revision) => match self.link() {
+                Some(link) if revision == self.revision => {
+                    vec![Effect::Preview(format!("?embed=1#{link}"))]
+                }
+                Some(_) | None => Vec::new(),
             },
-            EditorMsg::Preview(revision) => {
-                if let Some(link) = link
-                    && revision == self.revision
-                {
-                    return vec![Effect::Preview(format!("?embed=1#{link}"))];
-                }
-            }
             EditorMsg::BeginCheck => {
                 self.checked = Checked::Running;
-                return vec![Effect::After(30, EditorMsg::Check.into())];
+                vec![Effect::After(CHECK_AFTER_MS, EditorMsg::Check.into())]
             }
             EditorMsg::Check => {
-                let findings = |it: &Parsed| course::check(&it.lesson, &CHECKED_VARIANTS);
-                self.checked =
-                    self.parsed.as_ref().map(findings).map_or(Checked::No, Checked::Found);
+                self.checked = match &self.parsed {
+                    Ok(parsed) => Checked::Found(course::check(&parsed.lesson, &CHECKED_VARIANTS)),
+                    Err(_) => Checked::No,
+                };
+                Vec::new()
             }
             EditorMsg::GoToLine(line) => {
                 self.shows_text = true;
-                return vec![Effect::SelectLine(line)];
+                vec![Effect::SelectLine(line)]
             }
             EditorMsg::SaveText => {
-                let (name, text) = (self.file_name(".scn"), self.text.clone());
-                return vec![Effect::Save { name, kind: "text/plain", text }];
+                let name = self.file_name(".scn");
+                vec![Effect::Save { name, kind: "text/plain", text: self.text.clone() }]
             }
-            EditorMsg::SaveHtml => {
-                if let (Some(run), Ok(parsed), false) = (link, &self.parsed, self.is_packing) {
-                    self.is_packing = true;
-                    return vec![Effect::PackLesson { run, title: parsed.title.get(lang).into() }];
-                }
+            EditorMsg::SaveHtml => self.start_packing(lang).into_iter().collect(),
+            EditorMsg::Packed(html) => self.finish_packing(html).into_iter().collect(),
+        }
+    }
+
+    /// The lesson's link, if its text parses and has one.
+    fn link(&self) -> Option<&String> {
+        self.parsed.as_ref().ok()?.link.as_ref().ok()
+    }
+
+    /// Replaces the open lesson with the one from `source`, or shows why that cannot be opened.
+    fn switch_to(&mut self, source: Source, own_lessons: &mut Shelf, lang: Lang) -> Vec<Effect> {
+        match self.of(source, own_lessons, lang) {
+            Ok(editor) => {
+                *self = Editor { revision: self.revision + 1, ..editor };
+                let preview = EditorMsg::Preview(self.revision).into();
+                vec![Effect::KeepOwn, Effect::After(0, preview)]
             }
-            EditorMsg::Packed(text) => {
-                self.is_packing = false;
-                let failure = || Text::of(|lang| lang.text("download-failed").into());
-                self.problem = text.is_none().then(failure);
-                let name = self.file_name(".html");
-                return Vec::from_iter(text.map(|text| Effect::Save {
-                    name,
-                    kind: "text/html",
-                    text,
-                }));
+            Err(error) => {
+                self.problem = Some(error);
+                Vec::new()
             }
         }
-        Vec::new()
+    }
+
+    /// Returns the effect that packs the lesson and the app into a single HTML file. `None` if the
+    /// lesson has no link, or is being packed already.
+    fn start_packing(&mut self, lang: Lang) -> Option<Effect> {
+        if self.is_packing {
+            return None;
+        }
+        let link = self.link()?.clone();
+        let title = self.parsed.as_ref().ok()?.title.get(lang).into();
+        self.is_packing = true;
+        Some(Effect::PackLesson { run: link, title })
+    }
+
+    /// Returns the effect that downloads the packed `html`. Without it, shows that packing failed.
+    fn finish_packing(&mut self, html: Option<String>) -> Option<Effect> {
+        self.is_packing = false;
+        let Some(html) = html else {
+            self.problem = Some(word("download-failed"));
+            return None;
+        };
+        self.problem = None;
+        Some(Effect::Save { name: self.file_name(".html"), kind: "text/html", text: html })
     }
 }
 
 impl Classroom {
-    /// Opens the form for the run in a link, the lesson that the address names, or the last one.
+    /// Opens the editor. In order of preference, it starts with a new form for the run in `link`,
+    /// the own lesson `own_id`, the lesson that was changed last, or the example. `copied` is the
+    /// result of the last copy to the clipboard, which is reset.
     pub(super) fn open_editor(
         &mut self,
         link: Option<String>,
-        own: Option<String>,
+        own_id: Option<String>,
         copied: &mut Option<bool>,
         lang: Lang,
     ) -> Update {
-        let shelf = &mut self.shelf;
-        let last = shelf.items().iter().find(|item| !item.is_course());
-        let last = last.map(|Item { id, .. }| id.clone());
-        let editor = Editor::example(shelf);
-        self.page = Some(Page::Editor(Box::new(editor)));
-        let source = link.map(Source::Run).or(own.or(last).map(Source::Shelf));
-        let mut update =
-            self.use_editor(EditorMsg::Open(source.unwrap_or(Source::Example)), copied, lang);
+        let last_lesson = self.shelf.items().iter().find(|item| !item.is_course());
+        let stored_id = own_id.or_else(|| last_lesson.map(|item| item.id.clone()));
+        let source = match (link, stored_id) {
+            (Some(link), _) => Source::Run(link),
+            (None, Some(id)) => Source::Shelf(id),
+            (None, None) => Source::Example,
+        };
+
+        self.page = Some(Page::Editor(Box::new(Editor::example(&mut self.shelf))));
+        let mut update = self.use_editor(EditorMsg::Open(source), copied, lang);
         // If the source does not open, the example stays and needs its preview.
         update.effects.push(Effect::After(0, EditorMsg::Preview(0).into()));
         update
     }
 
-    /// Resets `copied`, the result of the last copying, when the link changes.
+    /// Passes a message to the editor, and stores the lesson if it was edited. A new text has a new
+    /// link, so `copied`, the result of the last copy to the clipboard, is then reset.
     pub(crate) fn use_editor(
         &mut self,
         msg: EditorMsg,
         copied: &mut Option<bool>,
         lang: Lang,
     ) -> Update {
-        let shelf = &mut self.shelf;
         let Some(Page::Editor(editor)) = &mut self.page else { return Update::nothing() };
-        let (revision, is_opening) = (editor.revision, matches!(msg, EditorMsg::Open(_)));
-        let mut effects = editor.update(msg, shelf, lang);
-        if revision != editor.revision {
+        let old_revision = editor.revision;
+        let opens_other_lesson = matches!(msg, EditorMsg::Open(_));
+        let mut effects = editor.update(msg, &mut self.shelf, lang);
+
+        if editor.revision != old_revision {
             *copied = None;
-            if !is_opening {
+            if !opens_other_lesson {
                 let form = editor.draft.as_ref().map(Draft::stored).unwrap_or_default();
-                shelf.write(editor.text.clone(), form);
+                self.shelf.write(editor.text.clone(), form);
                 effects.push(Effect::KeepOwn);
             }
         }

@@ -1,7 +1,10 @@
-//! The learners who use this browser, each with a progress of their own.
+//! The learners who use this browser, each with their own progress. A learner's *key* is the
+//! normalized name, and is empty for an anonymous one. An *attempt* is a run of a lesson or drill;
+//! its *owner* is the only learner who may continue it.
 //!
-//! A tab stores its changes, not its state: it reads what is stored, applies them, and writes what
-//! differs. An older tab therefore brings back neither a name nor results that were reset.
+//! A tab stores its changes, not its state: it reads browser storage, applies the changes, and
+//! writes what differs. An older tab therefore brings back neither a name nor results that were
+//! reset.
 
 use course::{Progress, learner_key};
 use scenario::Text;
@@ -10,38 +13,47 @@ use text::text;
 
 use crate::model::storage::Area;
 
-/// The name under which a new page opens.
+/// The storage key of the name under which a new page opens.
 const CURRENT: &str = "regionscope.learner";
-/// With a learner's key after it: the text of that learner's progress file.
+/// The storage key of a learner's progress file is this prefix and the learner's key.
 const PREFIX: &str = "regionscope.progress.";
-/// A line for each attempt that has an owner: its mark, and `=` with a learner's key. An attempt
-/// from before a reset has only its mark.
+/// The storage key of the attempts' owners. Each line has an attempt's ID, and `=` with a learner's
+/// key. An attempt from before a reset has only its ID.
 const OWNERS: &str = "regionscope.attempts";
-/// The one progress that version 0.1.0 kept.
+/// The storage key of the single progress that version 0.1.0 kept.
 const LEGACY: &str = "regionscope.course";
 
 /// A change that the browser has not stored yet. Learners are given by their keys.
 #[derive(Clone, Debug)]
 enum Change {
+    /// Merge these results into their learner's progress.
     Add(Progress),
-    /// The attempts that have no owner yet are this learner's.
+    /// Make this learner the owner of those of these attempts that have none yet.
     Claim(Vec<u64>, String),
+    /// Delete this learner's progress. Nobody may continue their attempts.
     Reset(String),
-    /// What was done without a name belongs to this one.
+    /// Give the anonymous learner's progress and attempts to the learner of this name.
     Name(String),
     /// New pages open under this name.
     Select(String),
 }
 
-/// What all tabs share.
+/// The data that all tabs share through browser storage.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Records {
+    /// The name under which a new page opens.
     current: Option<String>,
+    /// Each learner's progress, by key.
     progress: SortedMap<String, Progress>,
+    /// The owner's key, by the attempt's ID. `None` for an attempt from before a reset.
     owners: SortedMap<u64, Option<String>>,
 }
 
+/// The key of the learner who has not given a name.
+const ANONYMOUS: &str = "";
+
 impl Records {
+    /// Applies one change to the learners' progress, the attempts' owners, or the current name.
     fn apply(&mut self, change: Change) {
         match change {
             Change::Add(progress) if progress.is_empty() => {}
@@ -59,14 +71,15 @@ impl Records {
             }
             Change::Name(name) => {
                 let mut named = Progress::of(&name);
-                named.merge(self.progress.remove("").unwrap_or_default());
+                named.merge(self.progress.remove(ANONYMOUS).unwrap_or_default());
                 self.apply(Change::Add(named));
-                self.hand_over("", Some(learner_key(&name)));
+                self.hand_over(ANONYMOUS, Some(learner_key(&name)));
             }
             Change::Select(name) => self.current = Some(name),
         }
     }
 
+    /// Gives the attempts of the learner `from` to the learner `to`, or else to nobody.
     fn hand_over(&mut self, from: &str, to: Option<String>) {
         for owner in self.owners.values_mut().filter(|owner| owner.as_deref() == Some(from)) {
             owner.clone_from(&to);
@@ -75,16 +88,20 @@ impl Records {
 
     /// The storage's keys and values for these records.
     fn entries(&self) -> SortedMap<String, String> {
-        let progress = self.progress.iter().map(|(key, it)| (key_of(key), it.to_string()));
-        let mut entries = SortedMap::from_iter(progress);
+        let mut entries: SortedMap<String, String> = self
+            .progress
+            .iter()
+            .map(|(key, progress)| (key_of(key), progress.to_string()))
+            .collect();
         if let Some(name) = &self.current {
             entries.insert(CURRENT.to_owned(), name.clone());
         }
         for (attempt, owner) in &self.owners {
-            *entries.entry(OWNERS.to_owned()).or_default() += &match owner {
+            let line = match owner {
                 Some(key) => format!("{attempt:x}={key}\n"),
                 None => format!("{attempt:x}\n"),
             };
+            entries.entry(OWNERS.to_owned()).or_default().push_str(&line);
         }
         entries
     }
@@ -96,13 +113,13 @@ fn key_of(learner: &str) -> String {
 
 #[derive(Debug, Default)]
 pub(crate) struct Learners {
-    /// That of the learner who works in this tab.
+    /// The progress of the learner who works in this tab.
     progress: Progress,
     records: Records,
     changes: Vec<Change>,
     /// Why the learner's changes are not stored.
     pub(crate) not_stored: Option<Text>,
-    /// Says that stored progress was damaged, and that the rest of it is kept.
+    /// The notice that stored progress was damaged, and that the rest of it is kept.
     pub(crate) mended: Option<Text>,
 }
 
@@ -131,10 +148,10 @@ impl Learners {
         self.records.owners.get(&attempt).is_none_or(|owner| *owner == Some(self.key()))
     }
 
-    /// Notes something that the learner has done.
-    pub(crate) fn note(&mut self, done: impl FnOnce(&mut Progress)) {
+    /// Records new results of this tab's learner. `record` enters them into an empty progress.
+    pub(crate) fn note(&mut self, record: impl FnOnce(&mut Progress)) {
         let mut progress = Progress::of(self.name());
-        done(&mut progress);
+        record(&mut progress);
         self.change(Change::Add(progress));
     }
 
@@ -143,7 +160,8 @@ impl Learners {
         self.change(Change::Claim(attempts, self.key()));
     }
 
-    /// Goes on as another learner. A first name takes over what was done without one.
+    /// Continues as the learner of this name, also in pages that open later. If the tab's learner
+    /// was anonymous and the name is new, it takes over the anonymous results.
     pub(super) fn select(&mut self, name: &str) {
         let progress = Progress::of(name);
         let is_new = !self.records.progress.contains_key(&learner_key(name));
@@ -159,7 +177,7 @@ impl Learners {
         self.change(Change::Reset(self.key()));
     }
 
-    /// Reads the storage, and goes on as the learner who was last selected in any tab.
+    /// Reads the storage, and continues as the learner who was last selected in any tab.
     pub(crate) fn open(&mut self, area: &impl Area) {
         self.sync(area);
         if let Some(name) = self.records.current.clone() {
@@ -167,7 +185,7 @@ impl Learners {
         }
     }
 
-    /// Goes on as a learner in this tab alone.
+    /// Continues as a learner in this tab alone.
     pub(super) fn continue_as(&mut self, name: &str) {
         self.progress = Progress::of(name);
         self.refresh();
@@ -175,47 +193,52 @@ impl Learners {
 
     /// Stores this tab's changes, and takes over the results of other tabs.
     pub(crate) fn sync(&mut self, area: &impl Area) {
-        let (mut records, mut read) = (Records::default(), Vec::new());
-        // Progress that a later version wrote is never replaced.
-        let mut newer = SortedMap::new();
-        records.current = area.get(CURRENT);
-        records.owners = area.get(OWNERS).unwrap_or_default().lines().filter_map(owner).collect();
-        for key in area.keys().into_iter().filter(|key| key.starts_with(PREFIX) || key == LEGACY) {
-            match self.salvage(&area.get(&key).unwrap_or_default()) {
-                Ok(mut progress) => {
-                    match key.strip_prefix(PREFIX) {
-                        // The damaged line may be the one with the name.
-                        Some(own) if learner_key(&progress.learner) != own => {
-                            progress.learner = own.to_owned();
-                        }
-                        Some(_) => {}
-                        None => _ = records.current.get_or_insert(progress.learner.clone()),
-                    }
-                    records.apply(Change::Add(progress));
-                    read.push(key);
-                }
-                Err(why) => _ = newer.insert(key, why),
-            }
+        let mut stored = self.read_storage(area);
+        for change in &self.changes {
+            stored.records.apply(change.clone());
         }
-        self.changes.iter().for_each(|change| records.apply(change.clone()));
 
-        let (entries, mut refusal) = (records.entries(), None);
-        for (key, value) in &entries {
-            if let Some(why) = newer.get(key) {
-                refusal = Some(why.clone());
-            } else if area.get(key).as_ref() != Some(value) && !area.set(key, value) {
-                refusal = Some(Text::of(|lang| text!(lang, "overview-not-stored")));
-            }
-        }
-        if refusal.is_none() {
-            read.iter().filter(|key| !entries.contains_key(*key)).for_each(|key| area.remove(key));
+        let error = stored.write(area).err();
+        if error.is_none() {
             self.changes.clear();
         }
-        self.not_stored = if self.changes.is_empty() { None } else { refusal };
-        self.records = records;
+        self.not_stored = if self.changes.is_empty() { None } else { error };
+        self.records = stored.records;
         self.refresh();
     }
 
+    /// Reads the records of all learners from browser storage, including the progress that version
+    /// 0.1.0 kept.
+    fn read_storage(&mut self, area: &impl Area) -> StoredRecords {
+        let mut stored = StoredRecords::default();
+        let records = &mut stored.records;
+        records.current = area.get(CURRENT);
+        records.owners = area.get(OWNERS).unwrap_or_default().lines().filter_map(owner).collect();
+
+        for key in area.keys().into_iter().filter(|key| key.starts_with(PREFIX) || key == LEGACY) {
+            let mut progress = match self.salvage(&area.get(&key).unwrap_or_default()) {
+                Ok(progress) => progress,
+                Err(error) => {
+                    stored.too_new.insert(key, error);
+                    continue;
+                }
+            };
+            if let Some(learner) = key.strip_prefix(PREFIX) {
+                // The line with the name may be damaged, but the storage key has the name, too.
+                if learner_key(&progress.learner) != learner {
+                    progress.learner = learner.to_owned();
+                }
+            } else if records.current.is_none() {
+                records.current = Some(progress.learner.clone());
+            }
+            records.apply(Change::Add(progress));
+            stored.progress_keys.push(key);
+        }
+        stored
+    }
+
+    /// Parses a stored progress, and sets a notice if damaged lines had to be dropped. Fails only
+    /// if a later version wrote it.
     fn salvage(&mut self, stored: &str) -> Result<Progress, Text> {
         let (progress, damage) = Progress::salvage(stored)?;
         if damage.is_some() && !stored.is_empty() {
@@ -228,12 +251,14 @@ impl Learners {
         learner_key(self.name())
     }
 
+    /// Applies a change in this tab, and queues it for the next [`Self::sync`].
     fn change(&mut self, change: Change) {
         self.records.apply(change.clone());
         self.changes.push(change);
         self.refresh();
     }
 
+    /// Takes the progress of this tab's learner from the records, under the name as it was typed.
     fn refresh(&mut self) {
         let results = self.records.progress.get(&self.key()).cloned().unwrap_or_default();
         self.progress = Progress::of(self.name());
@@ -241,7 +266,40 @@ impl Learners {
     }
 }
 
-/// Reads a line of [`OWNERS`].
+/// The records as they were read from browser storage, with what is needed to write them back.
+#[derive(Default)]
+struct StoredRecords {
+    records: Records,
+    /// The storage keys of the progress files that were read.
+    progress_keys: Vec<String>,
+    /// The storage keys of the progress files that a later version wrote, each with its error.
+    too_new: SortedMap<String, Text>,
+}
+
+impl StoredRecords {
+    /// Writes the entries that differ from the storage. If all are written, removes the progress
+    /// files that the records no longer have. Otherwise returns why one was not written.
+    fn write(&self, area: &impl Area) -> Result<(), Text> {
+        let entries = self.records.entries();
+        let mut result = Ok(());
+        for (key, value) in &entries {
+            if let Some(error) = self.too_new.get(key) {
+                // Progress that a later version wrote is never replaced.
+                result = Err(error.clone());
+            } else if area.get(key).as_ref() != Some(value) && !area.set(key, value) {
+                result = Err(Text::of(|lang| text!(lang, "overview-not-stored")));
+            }
+        }
+        result?;
+
+        for key in self.progress_keys.iter().filter(|key| !entries.contains_key(*key)) {
+            area.remove(key);
+        }
+        Ok(())
+    }
+}
+
+/// Parses a line of [`OWNERS_KEY`] into an attempt's ID and its owner's key.
 fn owner(line: &str) -> Option<(u64, Option<String>)> {
     let (attempt, key) = match line.split_once('=') {
         Some((attempt, key)) => (attempt, Some(key.to_owned())),

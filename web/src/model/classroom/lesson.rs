@@ -1,6 +1,7 @@
-//! A lesson in the live picture: each step is read, predicted, played and explained, and then
-//! comes the task. Between steps the clock stands and the cluster accepts only the step's action,
-//! so that the lesson's texts are true of what the learner sees.
+//! The state of an open lesson. Each step is read, predicted, played and explained, and then comes
+//! the task. A step's *action* is the command that the learner gives to play it. Between steps the
+//! clock stands and the cluster accepts only that action, so that the lesson's texts are true of
+//! what the learner sees.
 
 use std::ops::Range;
 
@@ -11,6 +12,7 @@ use sim::sorted::SortedMap;
 use view::guide::{Allowed, Kind};
 
 use super::checklist::{CHECKLIST, Checklist, RELEASED};
+use crate::model::activity::Admission;
 use crate::model::session::Session;
 
 /// The ID of the element that holds the current stage, and gets the focus when that changes.
@@ -18,21 +20,24 @@ pub(crate) const STAGE: &str = "stage";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum LessonMsg {
+    /// The learner predicts the choice at this index.
     Predict(usize),
     /// Play the step, finish it quickly, or go on to the next.
     Continue,
+    /// Skip the remaining steps.
     ToTask,
     /// Bring the console into view, where the lesson's panel covers it.
     ToConsole,
     /// Tick this item of the checklist, or take the tick back.
     Tick(usize),
-    /// Take the drill of this ID for the cause of a task that is played like one.
+    /// The learner names the cause, by the ID of its drill, in a task that is played like a drill.
     Name(&'static str),
+    /// Show the picture that the task hides.
     Reveal,
     Restart,
 }
 
-/// The learner's place in a lesson. The numbers are those of steps.
+/// The learner's place in a lesson. The numbers are indices of steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Stage {
     /// A saved run is replayed.
@@ -70,7 +75,7 @@ impl Read {
 /// A lesson in the learner's variant.
 pub(crate) struct Assignment {
     pub(crate) scenario: Scenario,
-    /// See [`Sitting::key`].
+    /// The key of its progress. `None` for an own lesson outside a course.
     pub(crate) key: Option<String>,
     pub(crate) is_built_in: bool,
 }
@@ -101,16 +106,6 @@ pub(crate) enum LessonRequest {
     Restart,
 }
 
-/// A lesson's answer to requests that it does not pass on to the cluster.
-pub(crate) enum Interception<'a> {
-    /// They contain the step's action.
-    Continue,
-    /// The checklist holds this one back.
-    Held(&'a Request),
-    /// This one is refused, with the text of a key.
-    Refused(&'a Request, &'static str),
-}
-
 /// The page's work when the learner reaches a stage.
 #[derive(Default)]
 pub(crate) struct Arrival {
@@ -121,7 +116,7 @@ pub(crate) struct Arrival {
     pub(crate) reached: Option<usize>,
 }
 
-/// What a lesson remembers beside its run.
+/// The state of an open lesson, apart from its run.
 #[derive(Debug, Default)]
 pub(crate) struct Sitting {
     /// The name under which its progress is kept; `None` for an own lesson outside a course.
@@ -147,27 +142,29 @@ pub(crate) struct Sitting {
 }
 
 impl Sitting {
-    /// Begins with a run that may have reached the task in an earlier sitting.
+    /// Opens a lesson on the run of `session`, which may have reached the task on an earlier visit.
     pub(crate) fn new(
         key: Option<String>,
         is_built_in: bool,
         read: Read,
         session: &Session,
     ) -> Sitting {
-        let (scenario, record) = (&session.scenario, session.record());
+        let scenario = &session.scenario;
+        let record = session.record();
         let is_started =
-            |step| record.inputs.iter().any(|it| it.action == RunInput::StartStep(step));
+            |step| record.inputs.iter().any(|input| input.action == RunInput::StartStep(step));
         let is_at_task = scenario.exercise.is_some()
             && !record.inputs.is_empty()
             && lesson_steps(scenario).all(|(step, _)| is_started(step))
             && Saved::task((**scenario).clone()).record.is_within(&record);
+
         let checklist = is_built_in.then(Checklist::default);
         let has_cause = scenario.exercise.as_ref().is_some_and(|task| task.cause.is_some());
         let causes = if has_cause { course::drill::causes() } else { Vec::new() };
         Sitting { key, checklist, causes, read, is_at_task, ..Sitting::default() }
     }
 
-    /// The steps that another sitting has to skip to be where this one is.
+    /// The steps to skip so that the lesson, opened anew, comes back to the current stage.
     pub(crate) fn passed(&self, session: &Session) -> Read {
         match self.stage_in(session) {
             Stage::Before(step) | Stage::Playing(step) | Stage::After(step) => Read::Before(step),
@@ -178,13 +175,15 @@ impl Sitting {
     }
 
     /// Whether a step may play: it asks nothing, or the learner has answered.
-    pub(crate) fn is_predicted(&self, steps: &[Step], at: usize) -> bool {
-        steps[at].prediction.is_none() || self.predictions.contains_key(&at)
+    pub(crate) fn is_predicted(&self, steps: &[Step], index: usize) -> bool {
+        steps[index].prediction.is_none() || self.predictions.contains_key(&index)
     }
 
     /// Whether the checklist keeps a request from being carried out.
     pub(crate) fn holds_back(&self, request: Option<&Request>) -> bool {
-        self.checklist.zip(request).is_some_and(|(checklist, it)| checklist.holds_back(it))
+        self.checklist
+            .zip(request)
+            .is_some_and(|(checklist, request)| checklist.holds_back(request))
     }
 
     /// The learner's place in the run of the lesson.
@@ -198,18 +197,21 @@ impl Sitting {
         let run = session.run();
         let steps = || lesson_steps(run.scenario());
         let has_result = |step: &Step| step.prediction.is_some() || result_of(step).is_some();
-        match steps().rfind(|(at, _)| run.is_started(*at)) {
-            Some((at, _)) if !run.is_done(at) => Stage::Playing(at),
-            Some((at, step)) if !self.read.has(at) && has_result(step) => Stage::After(at),
-            Some(_) | None => match steps().find(|(at, _)| !run.is_started(*at)) {
-                Some((at, _)) => Stage::Before(at),
+
+        // The learner stays with the last started step until it is done and its result is read.
+        match steps().rfind(|(index, _)| run.is_started(*index)) {
+            Some((index, _)) if !run.is_done(index) => Stage::Playing(index),
+            Some((index, step)) if !self.read.has(index) && has_result(step) => Stage::After(index),
+            Some(_) | None => match steps().find(|(index, _)| !run.is_started(*index)) {
+                Some((index, _)) => Stage::Before(index),
                 None => Stage::End,
             },
         }
     }
 
-    /// Whether the picture would answer a task that says `find out`. The last step prepares that
-    /// task, so it has no picture either, unless the learner has to click on one.
+    /// Whether the picture is hidden, because it would answer a task that says `find out`. The last
+    /// step prepares that task, so it has no picture either, unless the learner has to click on
+    /// one.
     pub(crate) fn is_finding_out(&self, session: &Session) -> bool {
         let scenario = session.run().scenario();
         let has_task = scenario.exercise.as_ref().is_some_and(|task| task.is_without_picture);
@@ -225,8 +227,11 @@ impl Sitting {
         }
     }
 
+    /// Handles a message of the lesson's panel. Returns a request if the rest of the page has to
+    /// act.
     pub(crate) fn update(&mut self, msg: LessonMsg, session: &Session) -> Option<LessonRequest> {
-        let (stage, steps) = (self.stage_in(session), &session.scenario.steps);
+        let stage = self.stage_in(session);
+        let steps = &session.scenario.steps;
         self.is_touched = true;
         match (msg, stage) {
             (LessonMsg::Predict(choice), Stage::Before(step)) => {
@@ -234,10 +239,10 @@ impl Sitting {
                 return Some(LessonRequest::Focus("act"));
             }
             (LessonMsg::Continue, Stage::Before(step)) if self.is_predicted(steps, step) => {
-                return Some(match self.holds_back(steps[step].action()) {
-                    true => LessonRequest::Focus(CHECKLIST),
-                    false => LessonRequest::PlayStep(step),
-                });
+                if self.holds_back(steps[step].action()) {
+                    return Some(LessonRequest::Focus(CHECKLIST));
+                }
+                return Some(LessonRequest::PlayStep(step));
             }
             (LessonMsg::Continue, Stage::Playing(_)) => {
                 self.is_hurried = true;
@@ -276,10 +281,11 @@ impl Sitting {
     }
 
     pub(crate) fn begin_task(&mut self) {
-        (self.is_at_task, self.is_hurried) = (true, false);
+        self.is_at_task = true;
+        self.is_hurried = false;
     }
 
-    /// Notes the stage. `None` if it is the same as before.
+    /// Notes the learner's stage. If it is a new one, returns what the page has to do for it.
     pub(crate) fn arrive(&mut self, stage: Stage, scenario: &Scenario) -> Option<Arrival> {
         if self.stage.replace(stage) == Some(stage) {
             return None;
@@ -287,13 +293,15 @@ impl Sitting {
         if let Some(checklist) = &mut self.checklist {
             *checklist = Checklist::default();
         }
+
         let mut arrival = Arrival { takes_focus: self.is_touched, ..Arrival::default() };
         match stage {
-            Stage::Before(at) => {
-                let step = &scenario.steps[at];
-                self.is_hurried = self.read.has(at) || at == 0 && is_set_up(step);
-                arrival.play = (self.read.has(at) || is_silent(step)).then_some(at);
-                arrival.reached = Some(at);
+            Stage::Before(index) => {
+                let step = &scenario.steps[index];
+                let is_skipped = self.read.has(index);
+                self.is_hurried = is_skipped || index == 0 && is_set_up(step);
+                arrival.play = (is_skipped || is_silent(step)).then_some(index);
+                arrival.reached = Some(index);
             }
             Stage::Task => arrival.reached = Some(scenario.exercise_step()),
             Stage::Loading | Stage::Playing(_) | Stage::After(_) | Stage::End => {}
@@ -301,36 +309,38 @@ impl Sitting {
         Some(arrival)
     }
 
-    /// During the steps, the step's action plays it, queries pass, and anything else is refused. In
-    /// the task, only the checklist can hold a request back.
-    pub(crate) fn intercept<'a>(
-        &mut self,
+    /// Decides on the learner's requests. During the steps, the step's action plays it, queries
+    /// pass, and anything else is refused. In the task, only the checklist can hold a request back.
+    pub(in crate::model) fn admit<'a>(
+        &self,
         requests: &[&'a Request],
         session: &Session,
-    ) -> Option<Interception<'a>> {
+    ) -> Admission<'a> {
         let steps = &session.run().scenario().steps;
         let held = requests.iter().copied().find(|request| self.holds_back(Some(request)));
-        let key = match self.stage_in(session) {
-            Stage::Task => return self.hold(held?),
+        let reason = match self.stage_in(session) {
+            Stage::Task => return held.map_or(Admission::Accept, Admission::Hold),
             Stage::Before(step) if !self.is_predicted(steps, step) => "lesson-predict-first",
-            Stage::Before(step) => match steps[step].action() {
-                Some(action) if held == Some(action) => return self.hold(held?),
-                Some(action) if requests.contains(&action) => return Some(Interception::Continue),
-                Some(_) => "lesson-other-action",
-                None => "lesson-not-now",
+            Stage::Before(step) => match (steps[step].action(), held) {
+                (Some(action), Some(held)) if held == action => return Admission::Hold(held),
+                (Some(action), _) if requests.contains(&action) => return Admission::PlayStep,
+                (Some(_), _) => "lesson-other-action",
+                (None, _) => "lesson-not-now",
             },
             Stage::Loading | Stage::Playing(_) | Stage::After(_) | Stage::End => "lesson-not-now",
         };
-        let change = requests.iter().copied().find(|it| !matches!(it, Request::Query(_)));
-        Some(Interception::Refused(held.or(change)?, key))
+        let change = requests.iter().copied().find(|request| !matches!(request, Request::Query(_)));
+        held.or(change).map_or(Admission::Accept, |request| Admission::Refuse(request, reason))
     }
 
-    fn hold<'a>(&mut self, request: &'a Request) -> Option<Interception<'a>> {
-        self.checklist.as_mut()?.is_asked = true;
-        Some(Interception::Held(request))
+    /// Shows the checklist, because it has held a request back.
+    pub(crate) fn show_checklist(&mut self) {
+        if let Some(checklist) = &mut self.checklist {
+            checklist.is_asked = true;
+        }
     }
 
-    /// The places of the requests that were issued since the last call, outside a replay.
+    /// The indices of the requests that were issued since the last call, except during a replay.
     pub(crate) fn take_unechoed(&mut self, session: &Session) -> Range<usize> {
         if session.is_replaying() {
             self.echoed = None;
@@ -341,7 +351,7 @@ impl Sitting {
     }
 }
 
-/// The steps that come before the task, with their numbers.
+/// The steps that come before the task, with their indices.
 pub(crate) fn lesson_steps(scenario: &Scenario) -> impl DoubleEndedIterator<Item = (usize, &Step)> {
     let steps = scenario.steps[..scenario.exercise_step()].iter().enumerate();
     steps.filter(|(_, step)| !step.optional)
@@ -349,8 +359,8 @@ pub(crate) fn lesson_steps(scenario: &Scenario) -> impl DoubleEndedIterator<Item
 
 /// The sentence that follows a step: its `result`, or else what its figure says.
 pub(crate) fn result_of(step: &Step) -> Option<&Text> {
-    let said = step.looks.iter().take(1).map(|look| &look.sentence);
-    [&step.result].into_iter().chain(said).find(|text| **text != Text::default())
+    let figure_sentence = step.looks.iter().take(1).map(|look| &look.sentence);
+    [&step.result].into_iter().chain(figure_sentence).find(|text| **text != Text::default())
 }
 
 /// Whether a step has nothing to read or do before it plays. A title is read with the result.
@@ -365,11 +375,13 @@ pub(crate) fn is_set_up(step: &Step) -> bool {
     is_silent(step) && result_of(step).is_none()
 }
 
+/// The run with which a lesson begins: one cluster, before the first step.
 pub(crate) fn beginning(scenario: Scenario) -> Saved {
     let mut saved = Saved::opening(scenario);
     saved.record.worlds.truncate(1);
     if lesson_steps(&saved.scenario).next().is_some() {
-        (saved.record.inputs, saved.record.until) = (Vec::new(), Millis::ZERO);
+        saved.record.inputs.clear();
+        saved.record.until = Millis::ZERO;
     }
     saved
 }

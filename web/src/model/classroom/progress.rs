@@ -1,7 +1,10 @@
-//! What a learner does with name and progress: change the one, and save, load or reset the other.
+//! The learner's name and progress on the course's pages: selecting a learner, recording results,
+//! and saving, loading or resetting the progress. An *attempt* is a run of a lesson or drill. It is
+//! *claimed* for a learner, so that no other learner in this browser continues it.
 
 use course::{HandIn, Progress, Status, digest};
 use scenario::{Record, RunInput, Scenario};
+use sim::Millis;
 
 use super::{Classroom, Page};
 use crate::model::Effect;
@@ -10,7 +13,7 @@ use crate::model::file::FileText;
 use crate::model::runs::Runs;
 use crate::model::share::Address;
 
-/// The ID of the element that asks a [`Question`].
+/// The ID of the element that asks for a [`Confirmation`].
 pub(crate) const QUESTION: &str = "progress-question";
 /// The ID of the heading that gets the focus after the answer.
 pub(crate) const HEADING: &str = "progress-title";
@@ -20,11 +23,11 @@ pub(crate) enum ProgressMsg {
     AskName,
     NameInput(String),
     SubmitName,
-    /// Go on as a learner who has used this browser before.
+    /// Continue as a learner who has used this browser before.
     Select(String),
     Save,
     Load(FileText),
-    /// Go on as the learner of the file that was loaded.
+    /// Continue as the learner of the file that was loaded.
     LoadAsTheirs,
     /// Add the loaded file to the present learner's progress, although it has another name.
     LoadAsMine,
@@ -33,7 +36,7 @@ pub(crate) enum ProgressMsg {
     Cancel,
 }
 
-/// The part of such a message that the rest of the page has to handle.
+/// The part of a [`ProgressMsg`] that the rest of the page has to handle.
 pub(crate) enum ProgressRequest {
     Effects(Vec<Effect>),
     /// Stop the run, since the page now asks for the name.
@@ -42,7 +45,7 @@ pub(crate) enum ProgressRequest {
     Reopen(Address),
 }
 
-/// What the overview asks before it changes the progress.
+/// A question that the overview asks before it changes the progress.
 #[derive(Debug)]
 pub(crate) enum Question {
     /// The loaded file has another learner's name.
@@ -50,10 +53,10 @@ pub(crate) enum Question {
     Reset,
 }
 
-/// The mark of a learner's attempt: its first own input with the millisecond of it, which stays the
-/// same while the run grows. A run that has only played the steps is known by where it stands.
+/// An ID for a learner's attempt that stays the same while the run grows: a hash of the learner's
+/// first input and its time. For a run that has only played the steps, its end takes their place.
 pub(crate) fn attempt_mark(scenario: &Scenario, record: &Record) -> u64 {
-    let first = record.inputs.iter().find_map(|input| match &input.action {
+    let first_input = record.inputs.iter().find_map(|input| match &input.action {
         RunInput::StartStep(step) if scenario.steps[*step].optional => {
             Some((input.at, step.to_string()))
         }
@@ -61,19 +64,20 @@ pub(crate) fn attempt_mark(scenario: &Scenario, record: &Record) -> u64 {
         RunInput::NameCause(cause) => Some((input.at, cause.clone())),
         RunInput::StartStep(_) | RunInput::SetKnobs { .. } => None,
     });
-    let (at, action) = first.unwrap_or((record.until, String::new()));
-    digest(&format!("{} {} {} {action}", scenario.id, scenario.variant, at.0))
+    let (Millis(ms), action) = first_input.unwrap_or((record.until, String::new()));
+    digest(&format!("{} {} {ms} {action}", scenario.id, scenario.variant))
 }
 
 impl Classroom {
-    /// Another learner begins with a fresh `exercise`, and leaves the `runs` to the one before.
+    /// Handles a message about the learner's name or progress, which also closes any open question.
+    /// A change of learner resets `exercise`, and leaves `runs` to the previous learner.
     pub(crate) fn use_progress(
         &mut self,
         msg: ProgressMsg,
         runs: &Runs,
         exercise: &mut Exercise,
     ) -> ProgressRequest {
-        let answered = vec![Effect::KeepProgress, Effect::Focus(HEADING.into())];
+        let after_answer = vec![Effect::KeepProgress, Effect::Focus(HEADING.into())];
         let effects = match (msg, self.question.take()) {
             (ProgressMsg::AskName, _) => {
                 self.page = Some(Page::Name);
@@ -101,41 +105,46 @@ impl Classroom {
             (ProgressMsg::LoadAsTheirs, Some(Question::Whose(loaded))) => {
                 self.select_learner(&loaded.learner, runs, exercise);
                 self.add_progress(loaded);
-                answered
+                after_answer
             }
             (ProgressMsg::LoadAsMine, Some(Question::Whose(loaded))) => {
                 self.add_progress(loaded);
-                answered
+                after_answer
             }
             (ProgressMsg::AskReset, _) => {
-                (self.question, self.is_loaded) = (Some(Question::Reset), false);
+                self.question = Some(Question::Reset);
+                self.is_loaded = false;
                 vec![Effect::Focus(QUESTION.into())]
             }
             (ProgressMsg::Reset, Some(Question::Reset)) => {
                 self.claim_attempts(runs);
                 self.learners.reset();
-                answered
+                after_answer
             }
             (ProgressMsg::LoadAsTheirs | ProgressMsg::LoadAsMine, _)
-            | (ProgressMsg::Reset | ProgressMsg::Cancel, _) => answered,
+            | (ProgressMsg::Reset | ProgressMsg::Cancel, _) => after_answer,
         };
         ProgressRequest::Effects(effects)
     }
 
+    /// Merges a progress file into the learner's progress. If the file has another learner's name,
+    /// asks whose it is, unless the current learner is anonymous and simply takes that name.
     fn load_progress(
         &mut self,
         text: FileText,
         runs: &Runs,
         exercise: &mut Exercise,
     ) -> Vec<Effect> {
-        (self.is_loaded, self.problem) = (false, None);
+        self.is_loaded = false;
+        self.problem = None;
         let loaded = match text.map_err(Into::into).and_then(|text| Progress::parse(&text)) {
             Ok(loaded) => loaded,
-            Err(why) => {
-                self.problem = Some(why);
+            Err(error) => {
+                self.problem = Some(error);
                 return Vec::new();
             }
         };
+
         if !loaded.learner.is_empty() && !self.learners.is_named(&loaded.learner) {
             if !self.learners.name().is_empty() {
                 self.question = Some(Question::Whose(loaded));
@@ -147,19 +156,22 @@ impl Classroom {
         vec![Effect::KeepProgress]
     }
 
+    /// Merges loaded results into the current learner's progress, whatever name they have.
     fn add_progress(&mut self, mut loaded: Progress) {
         loaded.learner.clear();
         self.learners.note(|progress| progress.merge(loaded));
         self.is_loaded = true;
     }
 
+    /// Continues as the learner of this name. The runs so far stay with the previous learner.
     fn select_learner(&mut self, name: &str, runs: &Runs, exercise: &mut Exercise) {
         if !self.learners.is_named(name) {
             self.claim_attempts(runs);
             *exercise = Exercise::default();
         }
         self.learners.select(name);
-        (self.name, self.is_loaded) = (self.learners.name().to_owned(), false);
+        self.name = self.learners.name().to_owned();
+        self.is_loaded = false;
     }
 
     /// The name under which the progress of the open lesson is kept.
@@ -167,9 +179,10 @@ impl Classroom {
         self.sitting()?.key.as_deref()
     }
 
-    /// Notes a result of the open lesson or drill in the learner's progress.
+    /// Records a result of the open lesson or drill in the learner's progress, and returns the
+    /// effect that stores it. An own lesson outside a course has no progress.
     pub(crate) fn note_status(&mut self, status: Status, runs: &Runs) -> Vec<Effect> {
-        if let Some(number) = self.on_call().map(|on_call| on_call.drill.number) {
+        if let Some(number) = self.on_call().map(|state| state.drill.number) {
             self.learners.note(|progress| progress.finish_drill(number, status));
         } else if let Some(key) = self.lesson_key().map(str::to_owned) {
             self.learners.note(|progress| progress.finish(&key, status));
@@ -180,11 +193,12 @@ impl Classroom {
         vec![Effect::KeepProgress]
     }
 
-    /// Whether the learner has seen the solution: in this sitting, or before, as the progress says.
+    /// Whether the learner has seen the solution: during this visit, or earlier, as the progress
+    /// says.
     pub(crate) fn is_assisted(&self, exercise: &Exercise) -> bool {
         let progress = self.learners.progress();
         let status = match (self.on_call(), self.lesson_key()) {
-            (Some(on_call), _) => progress.drill(on_call.drill.number),
+            (Some(state), _) => progress.drill(state.drill.number),
             (None, Some(key)) => progress.lesson(key).status,
             (None, None) => Status::New,
         };
@@ -195,10 +209,15 @@ impl Classroom {
         if self.is_assisted(exercise) { Status::Assisted } else { Status::Solved }
     }
 
+    /// The learner's name and the help that was taken, as they accompany an answer.
     pub(crate) fn hand_in(&self, exercise: &Exercise) -> HandIn {
+        // The lab has no selected learner, only a field for the name.
         let learner = if self.page.is_some() { self.learners.name() } else { &self.name };
-        let (hints, saw_solution) = (exercise.hints, self.is_assisted(exercise));
-        HandIn { learner: learner.trim().to_owned(), hints, saw_solution }
+        HandIn {
+            learner: learner.trim().to_owned(),
+            hints: exercise.hints,
+            saw_solution: self.is_assisted(exercise),
+        }
     }
 
     /// Makes the runs that have no owner the present learner's. A drill, or a lesson without

@@ -1,4 +1,5 @@
-//! The own lessons and courses that the browser keeps.
+//! The own lessons and courses in browser storage, each an *item*. The *open* item is the one that
+//! the page edits. *Legacy* drafts are those of version 0.1.0, which become items.
 //!
 //! Each has a key of its own in `localStorage`, so tabs that work on different ones never meet. A
 //! tab overwrites only the value that it has read. If another tab has changed that meanwhile, the
@@ -31,28 +32,32 @@ const LEGACY: [&str; 2] = ["regionscope.lesson-draft-before", "regionscope.lesso
 pub(crate) struct Item {
     pub(crate) id: String,
     pub(crate) text: String,
-    /// See [`course::author::Draft::stored`]; empty if it has no form.
+    /// The editor's form, as [`course::author::Draft::stored`] writes it; empty if it has none.
     pub(crate) form: String,
     saved_ms: u64,
     /// The value of its key as this tab last read or wrote it.
     seen: Option<String>,
     /// Whether it has changes that the browser has not stored.
     is_changed: bool,
-    /// The key of version 0.1.0 that holds it until there is room for its own.
+    /// The legacy key that still holds it, until the storage has room for its own key.
     legacy: Option<&'static str>,
 }
 
 impl Item {
-    /// `None` if a later version wrote the value. A damaged value is all text.
+    /// Parses a stored value. `None` if a later version wrote it. A value without a header counts
+    /// as all text, so that nothing is lost.
     fn read(id: &str, value: String) -> Option<Item> {
         let mut item = Item { id: id.to_owned(), text: value.clone(), ..Item::default() };
-        if let Some((head, text)) = value.strip_prefix(MARK).and_then(|it| it.split_once("\n\n")) {
-            let (mark, form) = head.split_once('\n').unwrap_or((head, ""));
-            let (version, time) = mark.trim().split_once(' ')?;
+        if let Some(after_header) = value.strip_prefix(MARK)
+            && let Some((head, text)) = after_header.split_once("\n\n")
+        {
+            let (first_line, form) = head.split_once('\n').unwrap_or((head, ""));
+            let (version, time) = first_line.trim().split_once(' ')?;
             if version != VERSION {
                 return None;
             }
-            (item.text, item.saved_ms) = (text.to_owned(), time.parse().unwrap_or_default());
+            item.text = text.to_owned();
+            item.saved_ms = time.parse().unwrap_or_default();
             if !form.is_empty() {
                 item.form = format!("{form}\n");
             }
@@ -60,6 +65,7 @@ impl Item {
         Some(Item { seen: Some(value), ..item })
     }
 
+    /// Whether it would be lost with the tab. A legacy draft would not: its old key still has it.
     fn is_unsaved(&self) -> bool {
         self.is_changed && self.legacy.is_none()
     }
@@ -68,21 +74,25 @@ impl Item {
         Course::is_file(&self.text)
     }
 
-    /// Its title, or else its ID. A draft may not parse, so this only looks for the line.
+    /// Its title, or else its ID. A draft may not parse, so this only looks for the title's line.
     pub(crate) fn title(&self, lang: Lang) -> String {
-        let is_head = |line: &&str| !["step", "exercise", "== lesson"].contains(&line.trim_end());
-        let after = |start: &str| {
-            let mut head = self.text.lines().take_while(is_head);
-            head.find_map(|line| line.strip_prefix(start)).unwrap_or_default().trim().to_owned()
+        const MAX_TITLE_CHARS: usize = 100;
+        // Steps, the exercise and a course's lessons have titles of their own.
+        let is_in_head =
+            |line: &&str| !["step", "exercise", "== lesson"].contains(&line.trim_end());
+        let value_after = |prefix: &str| {
+            let mut head = self.text.lines().take_while(is_in_head);
+            head.find_map(|line| line.strip_prefix(prefix)).unwrap_or_default().trim().to_owned()
         };
+
         let title = if self.is_course() {
-            Text::of(|_| after("title "))
+            Text::of(|_| value_after("title "))
         } else {
-            Text { en: after("title en "), zh: after("title zh ") }
+            Text { en: value_after("title en "), zh: value_after("title zh ") }
         };
         match title.get(lang) {
             "" => self.id.clone(),
-            title => title.replace('`', "").chars().take(100).collect(),
+            title => title.replace('`', "").chars().take(MAX_TITLE_CHARS).collect(),
         }
     }
 
@@ -92,16 +102,17 @@ impl Item {
     }
 }
 
-/// A name for a file that no file system objects to. IDs have only letters, digits and `-`.
+/// The name of a download. An ID has only letters, digits and `-`, so it needs no escaping.
 pub(super) fn file_name(id: &str, ending: &str) -> String {
-    format!("{}{ending}", id.chars().take(40).collect::<String>())
+    const MAX_ID_CHARS: usize = 40;
+    format!("{}{ending}", id.chars().take(MAX_ID_CHARS).collect::<String>())
 }
 
 #[derive(Debug, Default)]
 pub(crate) struct Shelf {
-    /// The last changed first.
+    /// The most recently changed first.
     items: Vec<Item>,
-    /// The ID of the item that the page edits. [`Shelf::sync`] does not read it again.
+    /// The ID of the item that the page edits. [`Self::sync`] does not read it again.
     pub(crate) open: Option<String>,
     /// Whether the open item became a copy, because another tab had changed it too.
     pub(crate) is_forked: bool,
@@ -138,24 +149,26 @@ impl Shelf {
         if item.seen.is_some() { Some(&item.id) } else { None }
     }
 
+    /// A new ID for a course or a lesson, with 40 random bits.
     pub(super) fn new_id(&mut self, is_course: bool) -> String {
         self.entropy = mix(self.entropy.wrapping_add(1));
         format!("{}-{:010x}", if is_course { "course" } else { "lesson" }, self.entropy >> 24)
     }
 
     pub(super) fn set_open(&mut self, id: Option<String>) {
-        (self.open, self.is_forked) = (id, false);
+        self.open = id;
+        self.is_forked = false;
     }
 
     /// Changes the open item, or adds it if it is new.
     pub(super) fn write(&mut self, text: String, form: String) {
         let Some(id) = self.open.clone() else { return };
-        let at = self.items.iter().position(|item| item.id == id);
-        let seen = at.and_then(|at| self.items.remove(at).seen);
+        let index = self.items.iter().position(|item| item.id == id);
+        let seen = index.and_then(|index| self.items.remove(index).seen);
         self.items.insert(0, Item { id, text, form, seen, is_changed: true, ..Item::default() });
     }
 
-    /// Adds a file unless the shelf has it already, and returns its ID.
+    /// Adds a file unless an item has this text already, and returns the item's ID.
     pub(super) fn add(&mut self, text: String) -> String {
         if let Some(known) = self.items.iter().find(|item| is_same_text(&item.text, &text)) {
             return known.id.clone();
@@ -166,8 +179,8 @@ impl Shelf {
     }
 
     pub(crate) fn remove(&mut self, id: &str) {
-        let Some(at) = self.items.iter().position(|item| item.id == id) else { return };
-        let item = self.items.remove(at);
+        let Some(index) = self.items.iter().position(|item| item.id == id) else { return };
+        let item = self.items.remove(index);
         self.to_remove.push(item.clone());
         self.removed = Some(item);
     }
@@ -182,24 +195,31 @@ impl Shelf {
     /// Stores this tab's changes, and takes over those of other tabs.
     pub(crate) fn sync(&mut self, area: &impl Area, unix_ms: u64) {
         for item in std::mem::take(&mut self.to_remove) {
-            item.legacy.into_iter().for_each(|legacy| area.remove(legacy));
+            if let Some(legacy_key) = item.legacy {
+                area.remove(legacy_key);
+            }
+            // An item that another tab has changed meanwhile stays.
             if area.get(&key(&item.id)) == item.seen {
                 area.remove(&key(&item.id));
             }
         }
+
         self.read(area);
         self.read_legacy(area);
+
+        // Each changed item gets a later time than all before it, since the times give the order.
         let mut time = self.items.iter().map(|item| item.saved_ms).fold(unix_ms, u64::max);
-        for at in (0..self.items.len()).rev() {
-            if self.items[at].is_changed {
+        for index in (0..self.items.len()).rev() {
+            if self.items[index].is_changed {
                 time = time.saturating_add(1);
-                self.store(at, area, time);
+                self.store(index, area, time);
             }
         }
         self.items.order_by_key(|item| std::cmp::Reverse(item.saved_ms));
     }
 
-    /// Takes over another tab's change to the open item, and returns whether there was one.
+    /// Takes over another tab's change to the open item, unless this tab has changed it too.
+    /// Returns whether it has taken one over.
     pub(super) fn read_open(&mut self, area: &impl Area) -> bool {
         let is_open = |item: &&mut Item| self.open.as_ref() == Some(&item.id);
         let Some(item) = self.items.iter_mut().find(is_open) else { return false };
@@ -212,12 +232,15 @@ impl Shelf {
         }
     }
 
+    /// Reads the items from the storage again, except those of which this tab has the only or the
+    /// open version.
     fn read(&mut self, area: &impl Area) {
         // An item that has left the storage while it is open is stored again with its next change.
         let awaits_room = |item: &Item| item.legacy.is_some_and(|key| area.get(key).is_some());
         self.items.retain(|item| {
             item.is_unsaved() || awaits_room(item) || self.open.as_ref() == Some(&item.id)
         });
+
         for key in area.keys() {
             let Some(id) = key.strip_prefix(PREFIX) else { continue };
             if self.get(id).is_none() {
@@ -226,46 +249,59 @@ impl Shelf {
         }
     }
 
+    /// Turns the drafts of version 0.1.0 into items. A draft's old key is removed only once its
+    /// item is stored.
     fn read_legacy(&mut self, area: &impl Area) {
         for key in LEGACY {
             let Some(text) = area.get(key) else { continue };
             // The ID follows from the text, so that two tabs make one item of it.
             let id = format!("lesson-{:010x}", digest(&text) >> 24);
-            match self.get(&id) {
-                _ if text.trim().is_empty() => area.remove(key),
-                Some(item) if !item.is_changed => area.remove(key),
-                Some(_) => {}
-                None => {
-                    let legacy = Some(key);
-                    let item = Item { id, text, is_changed: true, legacy, ..Item::default() };
-                    self.items.insert(0, item);
-                }
+            let item = self.get(&id);
+            if text.trim().is_empty() || item.is_some_and(|item| !item.is_changed) {
+                area.remove(key);
+            } else if item.is_none() {
+                let item =
+                    Item { id, text, is_changed: true, legacy: Some(key), ..Item::default() };
+                self.items.insert(0, item);
             }
         }
     }
 
-    fn store(&mut self, at: usize, area: &impl Area, time: u64) {
-        let stored = area.get(&key(&self.items[at].id));
-        if stored.is_some() && stored != self.items[at].seen {
-            let copy = self.new_id(self.items[at].is_course());
-            let id = std::mem::replace(&mut self.items[at].id, copy.clone());
-            self.items[at].seen = None;
-            if self.open.as_ref() == Some(&id) {
-                (self.open, self.is_forked) = (Some(copy), true);
-            }
-            self.items.extend(stored.and_then(|value| Item::read(&id, value)));
+    /// Writes the item at `index` to the storage, with `time` as the time of saving.
+    fn store(&mut self, index: usize, area: &impl Area, time: u64) {
+        if let Some(stored) = area.get(&key(&self.items[index].id))
+            && self.items[index].seen.as_ref() != Some(&stored)
+        {
+            self.fork(index, stored);
         }
-        let item = &mut self.items[at];
+
+        let item = &mut self.items[index];
         let value = format!("{MARK} {VERSION} {time}\n{}\n{}", item.form, item.text);
         item.saved_ms = time;
         if area.set(&key(&item.id), &value) {
-            (item.seen, item.is_changed) = (Some(value), false);
-            item.legacy.take().into_iter().for_each(|legacy| area.remove(legacy));
+            item.seen = Some(value);
+            item.is_changed = false;
+            if let Some(legacy_key) = item.legacy.take() {
+                area.remove(legacy_key);
+            }
         }
+    }
+
+    /// Keeps both versions of an item that two tabs have changed. This tab's version, at `index`,
+    /// gets a new ID, and the other tab's `stored` value becomes an item with the old one.
+    fn fork(&mut self, index: usize, stored: String) {
+        let new_id = self.new_id(self.items[index].is_course());
+        let old_id = std::mem::replace(&mut self.items[index].id, new_id.clone());
+        self.items[index].seen = None;
+        if self.open.as_ref() == Some(&old_id) {
+            self.open = Some(new_id);
+            self.is_forked = true;
+        }
+        self.items.extend(Item::read(&old_id, stored));
     }
 }
 
-/// Says that an address names an item of another browser.
+/// The error for an ID that this browser has no item for, as in an address from another browser.
 pub(super) fn missing() -> Text {
     Text::of(|lang| text!(lang, "own-missing"))
 }
@@ -275,6 +311,6 @@ fn key(id: &str) -> String {
 }
 
 /// Whether two files differ at most in their line endings.
-pub(super) fn is_same_text(one: &str, other: &str) -> bool {
-    one.trim_end().lines().eq(other.trim_end().lines())
+pub(super) fn is_same_text(left: &str, right: &str) -> bool {
+    left.trim_end().lines().eq(right.trim_end().lines())
 }

@@ -1,4 +1,4 @@
-//! What the console offers while a line is typed.
+//! The console's completions for the word that is being typed.
 
 use scenario::{Completion, Names, complete};
 use sim::sorted::SortedSet;
@@ -9,12 +9,13 @@ use crate::model::overlays::Go;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Offers {
-    /// The words, the command and what stands next.
     pub(crate) completion: Completion,
+    /// The index of the highlighted word.
     pub(crate) active: Option<usize>,
 }
 
 impl Console {
+    /// Takes the new content of the input field, and lists its completions.
     pub(super) fn type_in(&mut self, line: String, names: &Names) {
         self.recalled = None;
         self.offers =
@@ -22,40 +23,37 @@ impl Console {
         self.line = line;
     }
 
-    /// Points at another of the words that are offered. Returns whether there are any.
-    pub(super) fn point_at_offer(&mut self, go: Go) -> bool {
+    /// Moves the highlight among the completions. Returns whether there are any.
+    pub(super) fn point_at_offer(&mut self, movement: Go) -> bool {
         let Some(offers) = &mut self.offers else { return false };
         let length = offers.completion.words.len();
         if length == 0 {
             return false;
         }
-        offers.active = Some(match (offers.active, go) {
-            (Some(at), go) => go.from(at, length),
-            (None, Go::Next | Go::First) => 0,
-            (None, Go::Before | Go::Last) => length - 1,
-        });
+        offers.active = Some(movement.apply(offers.active, length));
         true
     }
 
-    /// Ends the word being typed as this candidate has it, or as the one pointed at, or the first.
+    /// Completes the current word with the candidate at this index, or else with the highlighted
+    /// one, or the first.
     pub(super) fn take_offer(&mut self, candidate: Option<usize>, names: &Names) {
         let Some(offers) = &self.offers else { return };
-        let at = candidate.or(offers.active).unwrap_or(0);
-        if let Some(candidate) = offers.completion.words.get(at) {
-            let begun = &self.line[..offers.completion.from];
-            let line = format!("{begun}{} ", candidate.text);
+        let index = candidate.or(offers.active).unwrap_or(0);
+        if let Some(candidate) = offers.completion.words.get(index) {
+            let before_word = &self.line[..offers.completion.from];
+            let line = format!("{before_word}{} ", candidate.text);
             self.type_in(line, names);
         }
     }
 }
 
-/// What a line can name.
+/// The stores, Regions, tables and zones that a line can name.
 pub(crate) fn names_in(view: &ClusterView) -> Names {
-    let lanes = &view.matrix.lanes;
-    let zones = lanes.iter().map(|lane| lane.zone.as_str()).filter(|zone| !zone.is_empty());
+    let stores = &view.matrix.lanes;
+    let zones = stores.iter().map(|store| store.zone.as_str()).filter(|zone| !zone.is_empty());
     let zones = SortedSet::from_iter(zones);
     Names {
-        stores: lanes.iter().map(|lane| lane.store).collect(),
+        stores: stores.iter().map(|store| store.store).collect(),
         regions: view.matrix.rows.iter().map(|row| row.region).collect(),
         tables: view.tables.iter().map(|table| table.name.to_string()).collect(),
         zones: zones.into_iter().map(str::to_owned).collect(),

@@ -1,4 +1,5 @@
-//! The actions that were taken in a run: commands that belong together, with a label.
+//! Groups a run's requests into labelled actions. An action is a step of the scenario, or commands
+//! of the visitor that belong together, such as those of one click.
 
 use std::rc::Rc;
 
@@ -9,7 +10,7 @@ use view::guide::{action_label, continues};
 
 use crate::model::session::Session;
 
-/// An action of the user, or a step of the scenario.
+/// An action of the visitor, or a step of the scenario.
 pub(crate) struct Taken {
     pub(crate) at: Millis,
     pub(crate) label: String,
@@ -17,6 +18,7 @@ pub(crate) struct Taken {
     pub(crate) lines: Vec<String>,
     /// For each cluster, the commands that earlier actions carried out at that same moment.
     pub(crate) commands_before: Vec<usize>,
+    /// The index of the step, if the action is one.
     pub(crate) step: Option<usize>,
 }
 
@@ -24,77 +26,101 @@ pub(crate) struct Taken {
 #[derive(Default)]
 pub(crate) struct History {
     pub(crate) taken: Vec<Rc<Taken>>,
-    /// The run's number, its count of requests, and the language.
+    /// What the list was made from: the run's number, its count of requests, and the language.
     source: Option<(u32, usize, Lang)>,
 }
 
 impl History {
-    /// Reads the run again if it has changed. Returns whether it has.
+    /// Rebuilds the list if the run or the language has changed. Returns whether it has.
     pub(super) fn update(&mut self, session: &Session, lang: Lang) -> bool {
         let issued = session.run().issued();
         let source = Some((session.number, issued.len(), lang));
         if std::mem::replace(&mut self.source, source) == source {
             return false;
         }
-        let actions = issued.chunk_by(|a, b| match (a.origin.step(), b.origin.step()) {
-            (None, None) => is_joined((a.at, &a.request), (b.at, &b.request)),
-            (a, b) => a == b,
-        });
+        let groups =
+            issued.chunk_by(|first, next| match (first.origin.step(), next.origin.step()) {
+                (None, None) => is_joined((first.at, &first.request), (next.at, &next.request)),
+                (step, next_step) => step == next_step,
+            });
         self.taken.clear();
-        let mut done = 0;
-        for action in actions {
-            self.taken.extend(taken(session, &issued[..done], action, lang).map(Rc::new));
-            done += action.len();
+        let mut start = 0;
+        for group in groups {
+            let action = match group[0].origin.step() {
+                Some(step) => step_action(session, step, group, lang),
+                None => visitor_action(session, &issued[..start], group, lang),
+            };
+            self.taken.extend(action.map(Rc::new));
+            start += group.len();
         }
         true
     }
 
     pub(crate) fn last_step_at(&self, moment: Millis) -> Option<usize> {
-        self.taken.iter().rev().filter(|taken| taken.at <= moment).find_map(|taken| taken.step)
+        self.taken.iter().rev().filter(|action| action.at <= moment).find_map(|action| action.step)
     }
 
     pub(super) fn last_at(&self, moment: Millis) -> Option<Rc<Taken>> {
-        self.taken.iter().rfind(|taken| taken.at <= moment).cloned()
+        self.taken.iter().rfind(|action| action.at <= moment).cloned()
     }
 }
 
-fn taken(session: &Session, earlier: &[Issued], issued: &[Issued], lang: Lang) -> Option<Taken> {
-    let done = issued.iter().filter(|issued| issued.outcomes.contains(&Some(Outcome::Done)));
-    let lines = done.clone().map(|issued| issued.request.to_string()).collect();
+/// The action for the scenario's step at index `step`, which has issued `requests`. The warm-up of
+/// the playground or the tour is no action.
+fn step_action(session: &Session, step: usize, requests: &[Issued], lang: Lang) -> Option<Taken> {
     let scenario = session.run().scenario();
-    if let Some(step) = issued[0].origin.step() {
-        let label = scenario.steps[step].title.get(lang).to_owned();
-        let (at, commands_before) = (issued[0].at, Vec::new());
-        let is_warm_up = step == 0 && scenario.warm_up().is_some();
-        return (!is_warm_up).then_some(Taken {
-            at,
-            label,
-            lines,
-            commands_before,
-            step: Some(step),
-        });
+    if step == 0 && scenario.warm_up().is_some() {
+        return None;
     }
-    let at = done.clone().next()?.at;
-    let commands = Vec::from_iter(done.filter_map(|issued| match &issued.request {
-        Request::Command(command) => Some(command),
-        Request::Query(_) | Request::Wait(_) => None,
-    }));
+    Some(Taken {
+        at: requests[0].at,
+        label: scenario.steps[step].title.get(lang).to_owned(),
+        lines: succeeded(requests).map(|issued| issued.request.to_string()).collect(),
+        commands_before: Vec::new(),
+        step: Some(step),
+    })
+}
+
+/// The action for the visitor's `requests`, which follow the `earlier` ones. `None` if no cluster
+/// carried any of them out, or if they have no label.
+fn visitor_action(
+    session: &Session,
+    earlier: &[Issued],
+    requests: &[Issued],
+    lang: Lang,
+) -> Option<Taken> {
+    let at = succeeded(requests).next()?.at;
+    let commands: Vec<_> = succeeded(requests)
+        .filter_map(|issued| match &issued.request {
+            Request::Command(command) => Some(command),
+            Request::Query(_) | Request::Wait(_) => None,
+        })
+        .collect();
     let label = action_label(&commands, &session.timeline().seek(at)?.worlds[0], lang)?;
-    let before = |world: usize| {
-        let now = earlier.iter().rev().take_while(|it| it.at == at);
-        let done = now.filter(|it| it.outcomes[world] == Some(Outcome::Done));
-        done.filter(|it| matches!(it.request, Request::Command(_))).count()
+
+    let earlier_commands_in = |cluster: usize| {
+        let same_moment = earlier.iter().rev().take_while(|issued| issued.at == at);
+        let done = same_moment.filter(|issued| issued.outcomes[cluster] == Some(Outcome::Done));
+        done.filter(|issued| matches!(issued.request, Request::Command(_))).count()
     };
-    let commands_before = (0..session.run().worlds().len()).map(before).collect();
+    let commands_before = (0..session.run().worlds().len()).map(earlier_commands_in).collect();
+    let lines = succeeded(requests).map(|issued| issued.request.to_string()).collect();
     Some(Taken { at, label, lines, commands_before, step: None })
 }
 
-fn is_joined((at, before): (Millis, &Request), (next_at, next): (Millis, &Request)) -> bool {
-    let longest = match before {
+/// The requests that at least one cluster has carried out.
+fn succeeded(requests: &[Issued]) -> impl Iterator<Item = &Issued> {
+    requests.iter().filter(|issued| issued.outcomes.contains(&Some(Outcome::Done)))
+}
+
+/// Whether two consecutive requests belong to one action: the second follows at once, or by the end
+/// of the first one's wait, and is its natural continuation.
+fn is_joined((at, first): (Millis, &Request), (next_at, next): (Millis, &Request)) -> bool {
+    let longest_gap_ms = match first {
         Request::Wait(Wait::For(ms) | Wait::Until { at_most_ms: ms, .. }) => *ms,
         Request::Command(_) | Request::Query(_) => 0,
     };
-    next_at <= at.after(longest) && continues(before, next)
+    next_at <= at.after(longest_gap_ms) && continues(first, next)
 }
 
 /// Whether the input at this index continues the action of the input before it.

@@ -1,5 +1,6 @@
-//! Time follows the events: slow for a write, a pause at each highlight, faster while the cluster
-//! works, and a countdown for long waits. `f64` times are the viewer's, others are simulated.
+//! Adapts the speed to the events: slow motion for a write, a pause at each *highlight* (an event
+//! worth seeing, such as an election), faster while the cluster works, and Skip for long waits.
+//! Times of type `f64` are wall-clock milliseconds, and all others are simulated.
 
 use sim::ids::{MINUTE, SECOND};
 use sim::traffic::{Content, Message};
@@ -7,6 +8,7 @@ use sim::{Millis, RegionId};
 use view::guide::{Awaited, Highlight, Write};
 
 use crate::model::Model;
+use crate::model::activity::Activity;
 use crate::model::clock::{AUTO, Playing};
 
 /// How long time stands still at a highlight, and how long a sentence stays at least.
@@ -17,6 +19,7 @@ const IDLE_MS: f64 = 120_000.0;
 const WORK_SPEED: f64 = 4.0;
 /// The speed once that work has shown nothing new for [`ROUTINE_AFTER_MS`].
 const ROUTINE_SPEED: f64 = 16.0;
+/// How long work may go on without a new highlight before it counts as routine.
 const ROUTINE_AFTER_MS: f64 = 5_000.0;
 /// The speed of Skip when the end of the wait is not known, and must not be overrun by much.
 const SKIP_SPEED: f64 = 120.0;
@@ -24,12 +27,13 @@ const SKIP_SPEED: f64 = 120.0;
 const DOUBLING_MS: f64 = 1_500.0;
 /// The speed of a step that is skipped, and the highest of any other.
 const HURRIED_SPEED: f64 = 4_000.0;
-/// A step of the tour or a story begins at this speed, which doubles after [`BEAT_DOUBLING_MS`].
-const BEAT_SPEED: f64 = 20.0;
-const BEAT_DOUBLING_MS: f64 = 450.0;
+/// A step of the tour or a story begins at this speed.
+const PRESENTATION_SPEED: f64 = 20.0;
+/// Such a step doubles its speed after this long.
+const PRESENTATION_DOUBLING_MS: f64 = 450.0;
 /// Such a step stands still this long at a highlight: for its movement, and for PD's remark.
-const BEAT_HOLD_MS: f64 = 1_000.0;
-/// The speed while an exercise settles without the learner.
+const PRESENTATION_HOLD_MS: f64 = 1_000.0;
+/// The speed while an exercise's goals only have to keep holding.
 const SETTLE_SPEED: f64 = 40.0;
 /// The speed during the first [`WRITE_MS`] of a write. A message takes one to three milliseconds.
 const WRITE_SPEED: f64 = 0.0008;
@@ -38,16 +42,16 @@ const WRITE_MS: u64 = 6;
 const ELECTION_SPEED: f64 = 2.0;
 /// How long time stands still for a message of that election: the flight of its dot.
 const VOTE_MS: f64 = 950.0;
-/// How long the sentence follows a write.
+/// How long the narrator reports the progress of a write.
 const WRITE_SHOWN_MS: u64 = 5 * SECOND;
 /// Work without a timer is no longer awaited after this long: it may be stuck for good.
 const PATIENCE_MS: u64 = 5 * MINUTE;
 
 #[derive(Default)]
 pub(crate) struct Pace {
-    /// What happens next without any action.
+    /// What the clusters are waiting for next.
     pub(crate) awaited: Option<Awaited>,
-    /// Whether time stopped because nobody did anything.
+    /// Whether the idle timer has stopped the clock.
     pub(crate) is_resting: bool,
     /// Since when work without a timer has been going on.
     busy_since: Option<Millis>,
@@ -61,15 +65,19 @@ pub(crate) struct Pace {
     writes: Vec<Option<Write>>,
     /// Whether the step that plays is to end as soon as possible.
     is_hurried: bool,
+    /// How much longer time stands still. Once negative, it is the time since that pause ended.
     hold_ms: f64,
+    /// How much longer the narrator's sentence has to stay.
     reading_ms: f64,
+    /// The time since the visitor's last click or the last highlight.
     idle_ms: f64,
 }
 
 impl Pace {
-    /// Begins anew after a command, with a pause if the command itself caused a highlight.
-    pub(super) fn begin_action(&mut self, writes: Vec<Option<Write>>, is_highlight: bool) {
-        let hold_ms = if is_highlight { READING_MS } else { 0.0 };
+    /// Resets the pacing after a command. `writes` has the command's write in each cluster, if any.
+    /// With `should_pause`, time first stands still, as it does at a highlight.
+    pub(crate) fn begin_action(&mut self, writes: Vec<Option<Write>>, should_pause: bool) {
+        let hold_ms = if should_pause { READING_MS } else { 0.0 };
         *self = Pace { writes, hold_ms, ..Pace::default() };
     }
 
@@ -87,12 +95,15 @@ impl Pace {
         self.awaited.is_some_and(|awaited| !awaited.is_long())
     }
 
+    /// Lets the step that is playing end as soon as possible.
     pub(crate) fn hurry(&mut self) {
-        (self.is_hurried, self.hold_ms) = (true, 0.0);
+        self.is_hurried = true;
+        self.hold_ms = 0.0;
     }
 
-    pub(crate) fn write(&self, world: usize, now: Millis) -> Option<Write> {
-        (*self.writes.get(world)?).filter(|write| now < write.at.after(WRITE_SHOWN_MS))
+    /// The last action's write in a cluster, as long as the narrator reports it.
+    pub(crate) fn write(&self, cluster: usize, now: Millis) -> Option<Write> {
+        (*self.writes.get(cluster)?).filter(|write| now < write.at.after(WRITE_SHOWN_MS))
     }
 
     /// Whether a write is shown in slow motion.
@@ -100,35 +111,86 @@ impl Pace {
         self.writes.iter().flatten().any(|write| now < write.at.after(WRITE_MS))
     }
 
-    /// Chooses what to wait for. Skip ends when its own wait is over.
-    pub(super) fn await_first(&mut self, mut all: Vec<Awaited>, now: Millis) {
-        let is_open = |awaited: &Awaited| awaited.due().is_none() && *awaited != Awaited::Recovery;
-        self.busy_since = all.iter().any(is_open).then(|| self.busy_since.unwrap_or(now));
-        if self.busy_since.is_some_and(|since| since.after(PATIENCE_MS) <= now) {
-            all.retain(|awaited| !is_open(awaited));
+    /// Chooses the first of the clusters' `waits` as the one to show. Ends a Skip whose own wait is
+    /// over.
+    pub(super) fn await_first(&mut self, mut waits: Vec<Awaited>, now: Millis) {
+        // Work without a known end may be stuck for good, so it is dropped after a while.
+        let is_open_ended = |wait: &Awaited| wait.due().is_none() && *wait != Awaited::Recovery;
+        if !waits.iter().any(is_open_ended) {
+            self.busy_since = None;
+        } else if now >= self.busy_since.get_or_insert(now).after(PATIENCE_MS) {
+            waits.retain(|wait| !is_open_ended(wait));
         }
-        if self.skipped.is_some_and(|skipped| !all.contains(&skipped)) {
-            (self.skip_to, self.skipped) = (None, None);
+
+        if self.skipped.is_some_and(|skipped| !waits.contains(&skipped)) {
+            self.skip_to = None;
+            self.skipped = None;
         }
-        self.awaited = all.into_iter().min();
+        self.awaited = waits.into_iter().min();
     }
 
-    /// Somebody is there: time may pass for another while.
+    /// Resets the idle timer that pauses an unattended simulation.
     pub(crate) fn attend(&mut self) {
-        (self.idle_ms, self.is_resting) = (0.0, false);
+        self.idle_ms = 0.0;
+        self.is_resting = false;
     }
 
-    /// Whether the view has to follow every frame.
+    /// Whether the screen needs a new view in this frame: during a Skip, or as a pause begins.
     pub(crate) fn is_urgent(&self) -> bool {
-        self.skip_to.is_some() || self.hold_ms == READING_MS || self.hold_ms == BEAT_HOLD_MS
+        self.skip_to.is_some() || self.hold_ms == READING_MS || self.hold_ms == PRESENTATION_HOLD_MS
     }
 
-    /// Counts a frame of the viewer's time.
-    pub(crate) fn pass(&mut self, ms: f64, now: Millis) {
-        self.hold_ms -= ms;
-        self.reading_ms -= ms;
-        self.idle_ms += ms;
+    /// Advances the timers by a frame of `elapsed_ms`, and ends a Skip that has reached its end.
+    pub(crate) fn pass(&mut self, elapsed_ms: f64, now: Millis) {
+        self.hold_ms -= elapsed_ms;
+        self.reading_ms -= elapsed_ms;
+        self.idle_ms += elapsed_ms;
         self.skip_to = self.skip_to.filter(|end| now < *end);
+    }
+
+    /// Starts to skip the current wait, or else a minute.
+    fn begin_skip(&mut self, now: Millis, is_in_exercise: bool) {
+        // Store limits make PD pause between two moves, so the wait for replicas is over every few
+        // seconds. A learner would have to click again and again.
+        self.skipped = self.awaited.filter(|wait| !is_in_exercise || *wait != Awaited::Replicas);
+        self.skip_to = Some(match self.skipped {
+            Some(wait) => wait.due().unwrap_or(now.after(PATIENCE_MS)),
+            None => now.after(MINUTE),
+        });
+        self.hold_ms = 0.0;
+        self.attend();
+    }
+
+    /// The speed of a step of the tour or a story. It grows exponentially after each pause.
+    fn presentation_speed(&self) -> f64 {
+        if self.is_hurried {
+            return HURRIED_SPEED;
+        }
+        if self.hold_ms > 0.0 {
+            return 0.0;
+        }
+        let since_pause_ms = -self.hold_ms;
+        (PRESENTATION_SPEED * (since_pause_ms / PRESENTATION_DOUBLING_MS).exp2()).min(HURRIED_SPEED)
+    }
+
+    /// Pauses at a highlight of a kind that the current action has not shown yet. A presentation
+    /// pauses only where something moves. Returns whether a pause begins.
+    fn pause_at(&mut self, highlight: Highlight, is_presenting: bool) -> bool {
+        if self.seen.contains(&highlight) || is_presenting && !highlight.is_movement() {
+            return false;
+        }
+        self.seen.push(highlight);
+        self.hold_ms = if is_presenting { PRESENTATION_HOLD_MS } else { READING_MS };
+        self.reading_ms = 0.0;
+        self.idle_ms = 0.0;
+        true
+    }
+
+    /// Pauses for a vote in the opened Region, so that its message can be followed.
+    fn pause_at_vote(&mut self) {
+        // The result deserves a pause too, even if another Region has elected a leader before.
+        self.seen.retain(|seen| *seen != Highlight::Election);
+        self.hold_ms = VOTE_MS;
     }
 }
 
@@ -142,12 +204,12 @@ impl Model {
         self.playback.clock.speed == AUTO && self.playback.clock.playing == Playing::Freely
     }
 
-    /// Whether a step of the tour or of a story around this frame is playing.
+    /// Whether a step of the tour or of a story is playing.
     pub(crate) fn is_in_beat(&self) -> bool {
-        (self.is_story_player() || self.is_on_tour()) && !self.run().is_idle() && self.is_live()
+        !self.run().is_idle() && self.is_live() && self.activity().is_presentation()
     }
 
-    /// Lets time pass again if it stopped because nobody did anything.
+    /// Notes a click: resets the idle timer, and restarts the clock if that timer had stopped it.
     pub(crate) fn wake(&mut self) {
         if self.guide.pace.is_resting && self.playback.cursor.is_none() {
             self.play_freely();
@@ -155,135 +217,146 @@ impl Model {
         self.guide.pace.attend();
     }
 
-    /// Whether time should stop because nobody does anything.
+    /// Whether the idle timer has run out, so that the clock should stop.
     pub(crate) fn is_unattended(&self) -> bool {
-        self.follows_events() && IDLE_MS <= self.guide.pace.idle_ms
+        self.follows_events() && self.guide.pace.idle_ms >= IDLE_MS
     }
 
-    /// Skips what is awaited, or else a minute.
+    /// Skips the time until the current wait is over, or else a minute.
     pub(super) fn skip(&mut self) {
         if !self.playback.clock.is_playing() {
             self.play_freely();
         }
-        let (now, is_task) = (self.run().now(), self.is_in_exercise());
-        let pace = &mut self.guide.pace;
-        let end = |awaited: Awaited| awaited.due().unwrap_or(now.after(PATIENCE_MS));
-        // Store limits make PD pause between two moves, so that wait is over every few seconds.
-        pace.skipped = pace.awaited.filter(|it| !is_task || *it != Awaited::Replicas);
-        pace.skip_to = Some(pace.skipped.map_or(now.after(MINUTE), end));
-        pace.hold_ms = 0.0;
-        pace.attend();
+        self.guide.pace.begin_skip(self.run().now(), self.is_in_exercise());
     }
 
-    /// How many simulated milliseconds pass in a frame.
-    pub(crate) fn time_of_frame(&mut self, ms: f64) -> u64 {
-        let (pace, now) = (&self.guide.pace, self.run().now());
-        let is_stepping = self.is_in_step() && self.is_live();
-        if is_stepping && self.classroom.sitting().is_some_and(|it| it.is_hurried)
-            || self.is_in_own_wait()
-        {
-            return self.playback.clock.pass_at(ms, HURRIED_SPEED);
+    /// How many simulated milliseconds pass in a frame that lasts `elapsed_ms`.
+    pub(crate) fn time_of_frame(&mut self, elapsed_ms: f64) -> u64 {
+        let is_live = self.is_live();
+        if is_live && self.is_in_step() && self.is_lesson_hurried() || self.is_in_own_wait() {
+            return self.playback.clock.pass_at(elapsed_ms, HURRIED_SPEED);
         }
+        let pace = &self.guide.pace;
         if self.is_in_beat() {
-            let speed = match pace.hold_ms {
-                _ if pace.is_hurried => HURRIED_SPEED,
-                ..=0.0 => BEAT_SPEED * (-pace.hold_ms / BEAT_DOUBLING_MS).exp2(),
-                _ => 0.0,
-            };
-            return self.playback.clock.pass_at(ms, speed.min(HURRIED_SPEED));
+            return self.playback.clock.pass_at(elapsed_ms, pace.presentation_speed());
         }
-        if let Some(end) = pace.skip_to.filter(|_| self.is_live()) {
-            return match pace.skipped.and_then(Awaited::due) {
-                Some(_) => end.since(now),
-                None => self.playback.clock.pass_at(ms, SKIP_SPEED).min(end.since(now)),
-            };
-        }
-        let is_learner = self.is_in_exercise() && self.run().is_idle();
-        if !self.follows_events() || !self.is_live() {
-            if is_learner && self.playback.clock.playing == Playing::Freely {
-                // Quiet stretches must not speed up by themselves.
-                self.playback.clock.notice();
+
+        // Skip jumps to a known deadline at once, and runs quickly towards an unknown end.
+        if is_live && let Some(end) = pace.skip_to {
+            let remaining_ms = end.since(self.run().now());
+            if pace.skipped.and_then(Awaited::due).is_some() {
+                return remaining_ms;
             }
-            return self.playback.clock.pass(ms);
+            return self.playback.clock.pass_at(elapsed_ms, SKIP_SPEED).min(remaining_ms);
         }
+
+        let is_learners_turn = self.is_in_exercise() && self.run().is_idle();
+        if self.follows_events() && is_live {
+            let speed = self.speed_for_events(is_learners_turn);
+            return self.playback.clock.pass_at(elapsed_ms, speed);
+        }
+        // While the learner thinks, quiet stretches must not speed up by themselves.
+        if is_learners_turn && self.playback.clock.playing == Playing::Freely {
+            self.playback.clock.notice();
+        }
+        self.playback.clock.pass(elapsed_ms)
+    }
+
+    /// The speed that suits what the clusters are doing. `is_learners_turn` means that an exercise
+    /// is waiting for the learner's next command.
+    fn speed_for_events(&self, is_learners_turn: bool) -> f64 {
+        let pace = &self.guide.pace;
         let is_working = pace.is_busy() || !self.run().is_idle();
-        let speed = if 0.0 < pace.hold_ms {
+        if pace.hold_ms > 0.0 {
             0.0
-        } else if pace.is_slowed(now) {
+        } else if pace.is_slowed(self.run().now()) {
             WRITE_SPEED
-        } else if is_learner && self.is_settling() {
+        } else if is_learners_turn && self.is_settling() {
             SETTLE_SPEED
-        } else if is_learner || !is_working {
+        } else if is_learners_turn || !is_working {
             1.0
         } else if self.watched_election().is_some() {
             ELECTION_SPEED
-        } else if is_stepping {
+        } else if self.is_in_step() {
             (WORK_SPEED * (pace.idle_ms / DOUBLING_MS).exp2()).min(HURRIED_SPEED)
         } else if pace.idle_ms < ROUTINE_AFTER_MS {
             WORK_SPEED
         } else {
             ROUTINE_SPEED
-        };
-        self.playback.clock.pass_at(ms, speed)
+        }
+    }
+
+    fn is_lesson_hurried(&self) -> bool {
+        self.classroom.sitting().is_some_and(|lesson| lesson.is_hurried)
     }
 
     /// Whether a learner's `wait` is running. It passes at once, or the next command would be typed
     /// into the middle of it.
     fn is_in_own_wait(&self) -> bool {
         let run = self.run();
-        let is_own =
-            run.waiting().is_some_and(|it| run.issued()[it.issued].origin.step().is_none());
-        is_own && self.is_in_course() && self.is_live()
+        let is_typed =
+            run.waiting().is_some_and(|wait| run.issued()[wait.issued].origin.step().is_none());
+        is_typed && self.activity().is_course() && self.is_live()
     }
 
-    /// The opened Region, if it is about to elect a leader.
+    /// The Region that the picture shows enlarged, if it is about to elect a leader.
     fn watched_election(&self) -> Option<RegionId> {
-        self.viewing.scene.region().filter(|region| {
-            self.frame.worlds.iter().map(|view| &view.matrix).any(|matrix| {
-                let row = matrix.row(*region);
-                row.is_some_and(|row| !matrix.accepts_writes(row) && matrix.can_elect(row))
-            })
-        })
+        let region = self.viewing.scene.region()?;
+        let is_electing = self.frame.worlds.iter().any(|view| {
+            let row = view.matrix.row(region);
+            row.is_some_and(|row| !view.matrix.accepts_writes(row) && view.matrix.can_elect(row))
+        });
+        is_electing.then_some(region)
+    }
+
+    /// Whether time stands still at highlights. It does not while the visitor skips ahead, nor
+    /// between two steps of the tour, when nothing must distract from its texts.
+    fn pauses_at_highlights(&self, is_presenting: bool) -> bool {
+        let pace = &self.guide.pace;
+        let is_skipping = pace.skip_to.is_some()
+            || pace.is_hurried
+            || self.is_lesson_hurried()
+            || self.is_in_own_wait();
+        let activity = self.activity();
+        let is_between_tour_steps = matches!(activity, Activity::Tour) && !is_presenting;
+        !is_skipping && !activity.hides_cluster() && !is_between_tour_steps
     }
 
     /// Simulates to the next moment at which something is due, and ends the frame there if that is
     /// a new highlight, or a vote in the opened Region. Returns whether there is more to do.
     pub(crate) fn work_to_highlight(&mut self, playing: Playing) -> bool {
         let goal = self.playback.goal;
-        let is_hurried =
-            self.classroom.sitting().is_some_and(|it| it.is_hurried) || self.is_in_own_wait();
-        let is_in_beat = self.is_in_beat();
-        // Between two steps of the tour, nothing must take the eye from its words.
-        let is_calm = self.is_concealed() || self.is_on_tour() && !is_in_beat;
-        if self.guide.pace.skip_to.is_some() || self.guide.pace.is_hurried || is_hurried || is_calm
-        {
+        let is_presenting = self.is_in_beat();
+        if !self.pauses_at_highlights(is_presenting) {
             return self.runs.shown.work(goal, playing);
         }
-        let (now, worlds) = (self.run().now(), self.run().worlds());
-        let read = Vec::from_iter(worlds.iter().map(|world| world.cluster.events().len()));
-        let sent = Vec::from_iter(worlds.iter().map(|world| world.cluster.traffic().total()));
-        let election = if is_in_beat { None } else { self.watched_election() };
-        let due = worlds.iter().filter_map(|world| world.cluster.next_due()).min();
-        let next = due.map_or(goal, |due| due.max(now.after(1)).min(goal));
-        let is_unfinished = self.runs.shown.work(next, playing);
-        let (session, pace) = (&self.runs.shown, &mut self.guide.pace);
-        let worlds = session.run().worlds().iter().zip(sent);
-        let mut messages = worlds.flat_map(|(world, sent)| world.cluster.traffic().since(sent));
-        if election.is_some() && messages.any(|it| it.region == election && is_vote(it)) {
-            // Its result deserves a pause, even if another Region has elected a leader before.
-            pace.seen.retain(|seen| *seen != Highlight::Election);
-            pace.hold_ms = VOTE_MS;
-            self.playback.goal = next;
+
+        // Remember how far each cluster's events and messages go, to look only at the new ones.
+        let start = self.run().now();
+        let clusters = || self.run().worlds().iter().map(|simulated| &simulated.cluster);
+        let old_counts: Vec<_> =
+            clusters().map(|cluster| (cluster.events().len(), cluster.traffic().total())).collect();
+        let election = if is_presenting { None } else { self.watched_election() };
+        let next_due = clusters().filter_map(|cluster| cluster.next_due()).min();
+        let stop = next_due.map_or(goal, |due| due.max(start.after(1)).min(goal));
+        let is_unfinished = self.runs.shown.work(stop, playing);
+
+        let run = self.runs.shown.run();
+        let clusters = || run.worlds().iter().map(|simulated| &simulated.cluster).zip(&old_counts);
+        let mut new_messages =
+            clusters().flat_map(|(cluster, (_, sent))| cluster.traffic().since(*sent));
+        if election.is_some()
+            && new_messages.any(|message| message.region == election && is_vote(message))
+        {
+            self.guide.pace.pause_at_vote();
+            self.playback.goal = stop;
         }
-        let events = read.iter().enumerate().flat_map(|(at, read)| &session.events(at)[*read..]);
-        for highlight in events.filter_map(|event| Highlight::of(&event.kind)) {
-            if !pace.seen.contains(&highlight) && (!is_in_beat || highlight.is_movement()) {
-                pace.seen.push(highlight);
-                let hold_ms = if is_in_beat { BEAT_HOLD_MS } else { READING_MS };
-                (pace.hold_ms, pace.reading_ms, pace.idle_ms) = (hold_ms, 0.0, 0.0);
-                self.playback.goal = next;
+        let new_events = clusters().flat_map(|(cluster, (seen, _))| &cluster.events()[*seen..]);
+        for highlight in new_events.filter_map(|event| Highlight::of(&event.kind)) {
+            if self.guide.pace.pause_at(highlight, is_presenting) {
+                self.playback.goal = stop;
             }
         }
-        is_unfinished || now < self.run().now() && self.run().now() < self.playback.goal
+        is_unfinished || run.now() > start && run.now() < self.playback.goal
     }
 }

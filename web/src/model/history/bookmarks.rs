@@ -11,7 +11,7 @@ const LONGEST_NAME: usize = 60;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum BookmarkMsg {
-    /// Put one at the moment that is shown, or take it away again.
+    /// Add a bookmark at the shown moment, or remove the one that is there.
     Toggle,
     Name(Millis, String),
     Remove(Millis),
@@ -28,15 +28,16 @@ pub(crate) struct Bookmark {
 pub(crate) struct Bookmarks(pub(in crate::model) Vec<Bookmark>);
 
 impl Bookmarks {
-    pub(crate) fn update(&mut self, msg: BookmarkMsg, shown: Millis) {
+    /// Handles a message. A new bookmark is put at `shown_at`, and is named after that time.
+    pub(crate) fn update(&mut self, msg: BookmarkMsg, shown_at: Millis) {
         let bookmarks = &mut self.0;
         match msg {
             BookmarkMsg::Toggle => {
-                match bookmarks.binary_search_by_key(&shown, |bookmark| bookmark.at) {
+                match bookmarks.binary_search_by_key(&shown_at, |bookmark| bookmark.at) {
                     Ok(index) => drop(bookmarks.remove(index)),
                     Err(index) => {
-                        let name = Elapsed(shown).to_string();
-                        bookmarks.insert(index, Bookmark { at: shown, name });
+                        let name = Elapsed(shown_at).to_string();
+                        bookmarks.insert(index, Bookmark { at: shown_at, name });
                     }
                 }
             }
@@ -55,7 +56,7 @@ impl Bookmarks {
         self.iter().any(|bookmark| bookmark.at == moment)
     }
 
-    /// Those that a branch keeps which ends at `moment`.
+    /// The bookmarks up to `moment`, for a branch that ends there.
     pub(crate) fn until(&self, moment: Millis) -> Bookmarks {
         Bookmarks(self.iter().filter(|bookmark| bookmark.at <= moment).cloned().collect())
     }

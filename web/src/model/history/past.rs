@@ -1,6 +1,6 @@
-//! The run on the screen, replayed up to the moment that is looked at: what the recorded views do
-//! not keep (Raft, caches, plans) is there once more. Done slice by slice, so that the page stays
-//! quick.
+//! A second copy of the current run, replayed up to the earlier moment that is shown. It has the
+//! state that the recorded views lack (Raft logs, caches, recovery plans), and can answer queries.
+//! The replay is done in slices, so that the page stays responsive.
 
 use scenario::{Replay, Run, RunInput};
 use sim::Millis;
@@ -11,37 +11,41 @@ use crate::model::advice::Advice;
 use crate::model::console::{Console, Entry, answers};
 use crate::model::session::Session;
 
-/// How far it goes in one go, in simulated milliseconds.
+/// The most simulated time in one slice, in milliseconds.
 const SLICE_MS: u64 = 2_000;
 
 /// The run at an earlier moment. It is empty while nothing needs one.
 #[derive(Default)]
 pub(crate) struct Past(Option<Replaying>);
 
-/// A run on its way to an earlier moment.
+/// A run that is being replayed up to `until`, or is ready there.
 struct Replaying {
     run: Run,
     replay: Replay,
     until: Millis,
     is_ready: bool,
-    /// How many inputs the run on the screen had when this began.
+    /// How many inputs the current run had when this replay began.
     inputs: usize,
-    /// What is to be answered as of that moment.
+    /// The queries to answer once `until` is reached.
     questions: Vec<RunInput>,
 }
 
 impl Replaying {
+    /// Performs the recorded inputs that are due, and simulates a slice towards the next one or
+    /// towards `until`. Sets `is_ready` once the run can go no further.
     fn go_on(&mut self) {
-        let next = self.replay.next(&mut self.run).map_or(self.until, |next| next.min(self.until));
+        let next_input_at = self.replay.next(&mut self.run);
+        let stop = next_input_at.map_or(self.until, |at| at.min(self.until));
         let now = self.run.now();
-        self.is_ready = next <= now || self.run.limit().is_some();
+        self.is_ready = now >= stop || self.run.limit().is_some();
         if !self.is_ready {
-            self.run.advance(next.min(now.after(SLICE_MS)));
+            self.run.advance(stop.min(now.after(SLICE_MS)));
         }
     }
 }
 
 impl Past {
+    /// The replayed run, once it has reached its moment.
     pub(crate) fn ready(&self) -> Option<&Run> {
         let past = self.0.as_ref()?;
         past.is_ready.then_some(&past.run)
@@ -55,34 +59,43 @@ impl Past {
         self.0.as_ref().is_some_and(|past| !past.questions.is_empty())
     }
 
-    /// Begins the replay of a session up to a moment, or goes on with the one under way.
+    /// Starts a replay of `session` up to `until`. An existing replay is reused if it has not
+    /// passed that moment, and the run has had no new input.
     pub(crate) fn go_to(&mut self, session: &Session, until: Millis) {
         let record = session.record();
-        let inputs = record.inputs.len();
-        match &mut self.0 {
-            Some(past) if past.run.now() <= until && past.inputs == inputs => {
-                past.is_ready &= past.until == until;
-                past.until = until;
-            }
-            other => {
-                let (run, replay) = Replay::begin((*session.scenario).clone(), record.into_owned())
-                    .expect("the run on the screen was begun with the same scenario");
-                let (is_ready, questions) = (false, Vec::new());
-                *other = Some(Replaying { run, replay, until, is_ready, inputs, questions });
-            }
+        let input_count = record.inputs.len();
+        if let Some(past) = &mut self.0
+            && past.run.now() <= until
+            && past.inputs == input_count
+        {
+            past.is_ready &= past.until == until;
+            past.until = until;
+            return;
         }
+
+        let (run, replay) = Replay::begin((*session.scenario).clone(), record.into_owned())
+            .expect("the run on the screen was begun with the same scenario");
+        self.0 = Some(Replaying {
+            run,
+            replay,
+            until,
+            is_ready: false,
+            inputs: input_count,
+            questions: Vec::new(),
+        });
     }
 
-    /// Has a question answered as of a moment.
-    pub(crate) fn ask(&mut self, question: RunInput, session: &Session, moment: Millis) {
+    /// Queues a query, to be answered when the replay of `session` has reached `moment`.
+    pub(crate) fn ask(&mut self, query: RunInput, session: &Session, moment: Millis) {
         self.go_to(session, moment);
         if let Some(past) = &mut self.0 {
-            past.questions.push(question);
+            past.questions.push(query);
             past.is_ready = false;
         }
     }
 
-    /// Goes on by a slice, and answers the questions once the moment is reached.
+    /// Replays a slice. Once the moment is reached, answers the queued queries in the console, each
+    /// with that moment before its line, and starts the search for advice on them.
     pub(in crate::model) fn work(
         &mut self,
         console: &mut Console,
@@ -94,17 +107,19 @@ impl Past {
         if !past.is_ready || past.questions.is_empty() {
             return;
         }
-        let (mut entries, mut asked) = (Vec::new(), Vec::new());
-        for question in std::mem::take(&mut past.questions) {
-            let Some(issued) = past.run.perform(question) else { continue };
-            let at = Elapsed(past.run.now());
+
+        let mut entries = Vec::new();
+        let mut issued_indices = Vec::new();
+        for query in std::mem::take(&mut past.questions) {
+            let Some(issued) = past.run.perform(query) else { continue };
+            let time = Elapsed(past.run.now());
             for entry in answers(&past.run, issued, lang) {
-                entries.push(Entry { line: format!("[{at}] {}", entry.line), ..entry });
+                entries.push(Entry { line: format!("[{time}] {}", entry.line), ..entry });
             }
-            asked.push(issued);
+            issued_indices.push(issued);
         }
         console.show(entries);
-        for issued in asked {
+        for issued in issued_indices {
             advice.begin(&past.run, issued, console, lang);
         }
     }

@@ -1,13 +1,15 @@
-//! The search in its worker, and the reports in which it tells the page of it.
+//! The worker's side of "Find a difference", and the reports that it posts to the page. A *hit* is
+//! a try in which the two releases end differently, and *shrinking* removes commands from it.
 //!
-//! A report is a word, a line break and the content. `explore-runner.js` reads the words that end a
-//! worker, and says `failed` for one that crashed.
+//! A report is a keyword, a line break and the content. `explore-runner.js` ends the worker at a
+//! final keyword, and sends `failed` at a crash.
 
 use explore::script::Action;
 use explore::{Comparison, Finding, Host, Progress, Search};
 use scenario::{Request, Saved, Scenario, library};
 use sim::sorted::Order;
 use sim::{Command, Release};
+use view::words::knob::Knob;
 
 /// How each incident of the library ends in every release, and which behaviors decide that.
 const COMPARISONS: &str = include_str!("../../../../crates/site/sides.txt");
@@ -16,7 +18,7 @@ const COMPARISONS: &str = include_str!("../../../../crates/site/sides.txt");
 pub(super) enum Report {
     /// The releases ended alike in a try.
     Tried,
-    /// They ended differently after these commands. If another try follows, that did not hold.
+    /// They ended differently after these commands. If another try follows, the hit was dropped.
     Hit(Vec<Command>),
     /// The commands that are left of the hit.
     Shrinking(Vec<Command>),
@@ -28,114 +30,151 @@ pub(super) enum Report {
 /// The parts of a [`Finding`] that the page shows, as they arrive from the worker.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Found {
-    /// The name of the harm's [`Aspect`](explore::Aspect).
+    /// The name of the [`HarmKind`](explore::HarmKind).
     pub(crate) aspect: String,
     /// The ID of the incident that has the same cause.
     pub(crate) incident: Option<String>,
-    /// The pull requests that the spared release owes it to.
+    /// The pull requests because of which the other release does not have the harm.
     pub(crate) fixes: Vec<String>,
     /// The TiFlash progress in each release, if that is the difference.
     pub(crate) progress: Vec<String>,
-    /// The first of its releases has the harm.
+    /// The scenario that shows the difference. The first of its releases has the harm.
     pub(crate) story: Scenario,
 }
 
 impl Report {
-    /// The reports of a batch from `explore-runner.js`. One that cannot be read is a failure.
+    /// Parses a batch from `explore-runner.js`, in which form feeds separate the reports. One that
+    /// cannot be parsed counts as a failure.
     pub(super) fn all_in(batch: &str) -> impl Iterator<Item = Report> {
         batch.split('\u{c}').map(|text| Report::parse(text).unwrap_or(Report::Failed))
     }
 
+    /// Parses one report: a keyword, a line break and the content.
     fn parse(text: &str) -> Option<Report> {
-        let (word, content) = text.split_once('\n').unwrap_or((text, ""));
-        let commands = || {
-            let requests = content.lines().filter_map(|line| scenario::parse(line).ok());
-            let command = |it| if let Request::Command(it) = it { Some(it) } else { None };
-            requests.filter_map(command).collect()
-        };
-        Some(match word {
-            "tried" => Report::Tried,
-            "hit" => Report::Hit(commands()),
-            "shrinking" => Report::Shrinking(commands()),
-            "found" => {
-                let mut parts = content.splitn(5, '\n');
-                let mut list = || {
-                    Some(Vec::from_iter(parts.next()?.split_terminator('\t').map(str::to_owned)))
-                };
-                let (aspect, incident) = (list()?.pop()?, list()?.pop());
-                let (fixes, progress) = (list()?, list()?);
-                let story = Scenario::parse("found", parts.next()?).ok()?;
-                Report::Found(Box::new(Found { aspect, incident, fixes, progress, story }))
-            }
-            "nothing" => Report::Nothing,
-            _ => return None,
-        })
+        let (keyword, content) = text.split_once('\n').unwrap_or((text, ""));
+        match keyword {
+            "tried" => Some(Report::Tried),
+            "hit" => Some(Report::Hit(parse_commands(content))),
+            "shrinking" => Some(Report::Shrinking(parse_commands(content))),
+            "found" => Some(Report::Found(Box::new(Found::parse(content)?))),
+            "nothing" => Some(Report::Nothing),
+            _ => None,
+        }
     }
 }
 
-/// Posts the progress of a search.
-struct Worker<P>(P);
+/// The commands among console lines. Waits are left out.
+fn parse_commands(lines: &str) -> Vec<Command> {
+    let mut commands = Vec::new();
+    for line in lines.lines() {
+        if let Ok(Request::Command(command)) = scenario::parse(line) {
+            commands.push(command);
+        }
+    }
+    commands
+}
+
+impl Found {
+    /// Parses the content that [`found_report`] writes: four lines, each a list separated by tabs,
+    /// and then the scenario.
+    fn parse(content: &str) -> Option<Found> {
+        let mut parts = content.splitn(5, '\n');
+        let mut next_list = || -> Option<Vec<String>> {
+            Some(parts.next()?.split_terminator('\t').map(str::to_owned).collect())
+        };
+        let harm_kind = next_list()?.pop()?;
+        let incident = next_list()?.pop();
+        let fixes = next_list()?;
+        let progress = next_list()?;
+        let story = Scenario::parse("found", parts.next()?).ok()?;
+        Some(Found { aspect: harm_kind, incident, fixes, progress, story })
+    }
+}
+
+/// Posts the progress of a search to the page.
+struct Worker<P> {
+    post: P,
+}
 
 impl<P: Fn(String) + Sync> Host for Worker<P> {
+    /// Posts a try or a shrunk sequence, with one action on each line.
     fn show(&self, progress: Progress<'_>) {
-        let (word, actions) = match progress {
+        let (keyword, actions) = match progress {
             Progress::Tried { is_hit: false, .. } => ("tried", &[][..]),
             Progress::Tried { actions, is_hit: true } => ("hit", actions),
             Progress::Shrinking(actions) => ("shrinking", actions),
             Progress::Played(_) => return,
         };
-        let lines = Vec::from_iter(actions.iter().map(Action::to_string));
-        self.0(format!("{word}\n{}", lines.join("\n")));
+        let lines: Vec<String> = actions.iter().map(Action::to_string).collect();
+        (self.post)(format!("{keyword}\n{}", lines.join("\n")));
     }
 }
 
-/// Searches for a difference between the two releases of a run, with the run's seed.
+/// Searches for a difference between the two releases of a run, with the run's seed. `post` sends
+/// the progress to the page, and then the result.
 pub(crate) fn search(saved: Saved, post: impl Fn(String) + Sync) {
-    let (worker, searched) = (Worker(post), saved.scenario.id.clone());
-    let [(Some(a), _), (Some(b), _)] = saved.record.worlds[..] else {
-        return worker.0("failed".to_owned());
+    let releases: Vec<_> = saved.record.worlds.iter().map(|config| config.release).collect();
+    let [Some(first), Some(second)] = releases[..] else {
+        return post("failed".to_owned());
     };
-    worker.0(match Search::first(saved.scenario, [a, b], saved.record.seed, &worker) {
-        Ok(Some(finding)) => {
-            let Finding { fact, release, spared, behaviors, progress, scenario, .. } = &finding;
-            // Several incidents can have one cause. The one whose cluster was searched comes first.
-            let mut incidents = Vec::from_iter(library::ids());
-            incidents.order_by_key(|id| *id != searched);
-            let incident = incidents.into_iter().find(|id| has_same_cause(id, &finding));
-            format!(
-                "found\n{}\n{}\n{}\n{}\n{scenario}",
-                fact.aspect.name(),
-                incident.unwrap_or_default(),
-                behaviors.fixes(*release, spared.unwrap_or(*release)).join("\t"),
-                Vec::from_iter(progress.iter().map(u64::to_string)).join("\t"),
-            )
-        }
+    let worker = Worker { post };
+    let scenario_id = saved.scenario.id.clone();
+    let report = match Search::first(saved.scenario, [first, second], saved.record.seed, &worker) {
+        Ok(Some(finding)) => found_report(&finding, &scenario_id),
         Ok(None) => "nothing".to_owned(),
         Err(_) => "failed".to_owned(),
-    });
+    };
+    (worker.post)(report);
 }
 
-/// Whether the behaviors that decide a finding also end such a harm between an incident's releases.
+/// The report of a difference that was found in the scenario `searched_id`. After the keyword, it
+/// has the fields of [`FoundDifference`] in their order, one on each line.
+fn found_report(finding: &Finding, searched_id: &str) -> String {
+    // Several incidents can have one cause. The one whose cluster was searched is preferred.
+    let mut incidents: Vec<&str> = library::ids().collect();
+    incidents.order_by_key(|id| *id != searched_id);
+    let incident = incidents.into_iter().find(|id| has_same_cause(id, finding));
+
+    let Finding { fact, release, spared, behaviors, progress, scenario, .. } = finding;
+    let progress: Vec<String> = progress.iter().map(u64::to_string).collect();
+    format!(
+        "found\n{}\n{}\n{}\n{}\n{scenario}",
+        fact.aspect.name(),
+        incident.unwrap_or_default(),
+        behaviors.fixes(*release, spared.unwrap_or(*release)).join("\t"),
+        progress.join("\t"),
+    )
+}
+
+/// The recorded release comparison of the library's incident with this ID.
+fn recorded_comparison(incident: &str) -> Option<Comparison> {
+    let (_, rest) = COMPARISONS.split_once(&format!("\n# {incident}\n"))?;
+    Comparison::parse(rest.split("\n\n").next()?)
+}
+
+/// Whether an incident of the library has the same cause as a finding: the same behaviors decide
+/// about the same kind of harm, which the incident's faulty release has and its fixed one has not.
 fn has_same_cause(incident: &str, finding: &Finding) -> bool {
-    let recorded = COMPARISONS.split_once(&format!("\n# {incident}\n"));
-    let comparison = recorded.and_then(|(_, rest)| Comparison::parse(rest.split("\n\n").next()?));
-    let (Some(comparison), Some(scenario)) = (comparison, library::load(incident)) else {
-        return false;
-    };
+    let Some(comparison) = recorded_comparison(incident) else { return false };
+    let Some(scenario) = library::load(incident) else { return false };
     let [faulty, fixed] = scenario.releases.compared();
-    let has = |release: Release, fact| {
+
+    // The finding's release must behave like the incident's faulty one.
+    let is_as_in_faulty =
+        |behavior: &Knob| behavior.get(&finding.release.knobs()) == behavior.get(&faulty.knobs());
+    if !finding.behaviors.knobs.iter().all(is_as_in_faulty) {
+        return false;
+    }
+
+    // A boundary is a change of the outcome from one release to the next.
+    let boundaries = comparison.boundaries.iter().filter(|boundary| {
+        let is_between = boundary.from >= faulty && boundary.to <= fixed;
+        is_between && boundary.behaviors == finding.behaviors
+    });
+    let has_fact = |release: Release, fact| {
         comparison.group(release).is_some_and(|group| group.outcome.has(fact))
     };
-    let is_as_faulty = finding
-        .behaviors
-        .knobs
-        .iter()
-        .all(|knob| knob.get(&finding.release.knobs()) == knob.get(&faulty.knobs()));
-    let deciding = comparison.boundaries.iter().filter(|boundary| {
-        faulty <= boundary.from && boundary.to <= fixed && boundary.behaviors == finding.behaviors
-    });
-    is_as_faulty
-        && deciding.flat_map(|boundary| &boundary.facts).any(|fact| {
-            fact.aspect == finding.fact.aspect && has(faulty, fact) && !has(fixed, fact)
-        })
+    boundaries.flat_map(|boundary| &boundary.facts).any(|fact| {
+        fact.aspect == finding.fact.aspect && has_fact(faulty, fact) && !has_fact(fixed, fact)
+    })
 }

@@ -1,4 +1,4 @@
-//! One world at the moment that is shown, as a file for other programs.
+//! Exports one cluster, up to the shown moment, as a file for other programs.
 
 use std::rc::Rc;
 
@@ -7,7 +7,7 @@ use sim::Millis;
 use view::export::itf::itf;
 use view::export::mermaid::{last_drawn, mermaid};
 use view::export::shiviz::shiviz;
-use view::state::timeline::Frame;
+use view::state::timeline::{Frame, Timeline};
 use view::words::narration::Names;
 
 use super::{ShareRequest, Shared, file_name};
@@ -16,9 +16,9 @@ use crate::model::Effect;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Export {
     Svg,
-    /// The scene on the screen with its words, as a slide.
+    /// The scene on the screen with the narrator's texts, as a slide.
     Png,
-    /// A sequence for documents.
+    /// A sequence diagram of the last events.
     Mermaid,
     /// The recorded views as a trace.
     Itf,
@@ -31,7 +31,7 @@ impl Export {
     pub(crate) const ALL: [Export; 5] =
         [Export::Svg, Export::Png, Export::Mermaid, Export::Itf, Export::Shiviz];
 
-    /// How its files end.
+    /// The suffix of its file names.
     pub(crate) fn ending(self) -> &'static str {
         match self {
             Export::Svg => ".svg",
@@ -43,38 +43,49 @@ impl Export {
     }
 }
 
-/// How long the stretch of a sequence is, in simulated milliseconds, up to the moment shown.
+/// The simulated time that a sequence diagram covers, before the last event that it draws.
 const STRETCH_MS: u64 = 120_000;
 
-pub(super) fn export(what: Export, world: usize, shared: &Shared<'_>) -> ShareRequest {
-    let (session, lang) = (&shared.runs.shown, shared.lang);
-    let world = world.min(shared.frame.worlds.len() - 1);
-    let letter = ["-a", "-b", "-c", "-d"][world % 4];
-    let name = file_name(&session.scenario, &format!("{letter}{}", what.ending()));
-    let (view, to) = (&shared.frame.worlds[world], shared.cursor.unwrap_or(shared.frame.at));
-    let events = session.events(world);
-    // A run that is being replayed has not had all of them yet.
+/// Returns the request that downloads the cluster at index `cluster` in this format.
+pub(super) fn export(format: Export, cluster: usize, context: &Shared<'_>) -> ShareRequest {
+    let session = &context.runs.shown;
+    let lang = context.lang;
+    let cluster = cluster.min(context.frame.worlds.len() - 1);
+    let view = &context.frame.worlds[cluster];
+    let shown_at = context.cursor.unwrap_or(context.frame.at);
+
+    let letter = ["-a", "-b", "-c", "-d"][cluster % 4];
+    let name = file_name(&session.scenario, &format!("{letter}{}", format.ending()));
+    let release = session.knobs()[cluster].release;
+    let release = release.map_or("", sim::Release::name);
+    let title = format!("{} · TiKV {release}", session.run().scenario().title.get(lang));
+
+    // A run that is being replayed may not have all of the view's events yet.
+    let events = session.events(cluster);
     let events = &events[..view.events.min(events.len())];
     let names = Names::of(&view.tables);
-    let title = &session.run().scenario().title;
-    let release = session.knobs()[world].0.map_or("", sim::Release::name);
-    let title = format!("{} · TiKV {release}", title.get(lang));
-    let (kind, text) = match what {
+
+    let (media_type, text) = match format {
         Export::Svg => ("image/svg+xml", drawing::export(view, &title, lang)),
         Export::Png => return ShareRequest::SaveSlide(name),
         Export::Mermaid => {
-            let from = Millis(last_drawn(events).unwrap_or(to).0.saturating_sub(STRETCH_MS));
-            let diagram = mermaid(events, from, to, &names, lang);
+            let Millis(last_event_ms) = last_drawn(events).unwrap_or(shown_at);
+            let start = Millis(last_event_ms.saturating_sub(STRETCH_MS));
+            let diagram = mermaid(events, start, shown_at, &names, lang);
             ("text/plain", session.run().scenario().named(diagram))
         }
         Export::Itf => {
-            let timeline = session.timeline();
-            let next = |f: &&Rc<Frame>| timeline.next_after(f.at).and_then(|at| timeline.seek(at));
-            let frames = std::iter::successors(timeline.seek(Millis::ZERO), next);
-            let until = frames.take_while(|frame| frame.at <= to);
-            ("application/json", itf(&title, until.map(|frame| &frame.worlds[world])))
+            let frames = frames_until(session.timeline(), shown_at);
+            ("application/json", itf(&title, frames.map(|frame| &frame.worlds[cluster])))
         }
-        Export::Shiviz => ("text/plain", shiviz(events, to, &names)),
+        Export::Shiviz => ("text/plain", shiviz(events, shown_at, &names)),
     };
-    ShareRequest::Effects(vec![Effect::Save { name, kind, text }])
+    ShareRequest::Effects(vec![Effect::Save { name, kind: media_type, text }])
+}
+
+/// The recorded frames from the beginning up to `end`, one for each moment.
+fn frames_until(timeline: &Timeline, end: Millis) -> impl Iterator<Item = &Rc<Frame>> {
+    let next = |frame: &&Rc<Frame>| timeline.seek(timeline.next_after(frame.at)?);
+    let frames = std::iter::successors(timeline.seek(Millis::ZERO), next);
+    frames.take_while(move |frame| frame.at <= end)
 }

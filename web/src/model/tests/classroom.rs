@@ -152,7 +152,7 @@ fn is_clickable(model: &Model, request: &Request) -> bool {
     let bar =
         bar.flat_map(|it| it.choices(view, model.viewing.scene.region(), allowed, lang)).flatten();
     let mut choices = stores().filter_map(|it| switch(view, &[it], lang)).chain(menus).chain(bar);
-    let mut more = things.iter().flat_map(|thing| model.actions_on(Some(*thing)));
+    let mut more = things.iter().flat_map(|thing| model.overlay_context().actions_on(Some(*thing)));
     choices.any(|choice| choice.requests.contains(request)) || more.any(|it| it.request == *request)
 }
 
@@ -276,9 +276,9 @@ fn drill_hides_its_cause_until_the_debrief() {
     send(&mut model, DrillMsg::Name(Number::Drill(7).kind()).into());
 
     solve(&mut model);
-    assert!(model.is_concealed());
+    assert!(model.activity().hides_cluster());
     send(&mut model, DrillMsg::Finish.into());
-    assert!(!model.is_concealed());
+    assert!(!model.activity().hides_cluster());
     assert_eq!(model.classroom.learners.progress().drill(Number::Drill(7)), Status::Solved);
     assert!(model.playback.cursor.is_some() && model.playback.clock.is_playing(), "it replays");
     let marks = |model: &Model| {

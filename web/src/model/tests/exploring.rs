@@ -47,7 +47,10 @@ fn the_strip_follows_the_run_and_a_click_adds_a_release() {
 
     send(&mut model, StripMsg::Choose(Release::V8_5_8).into());
     super::classroom::until(&mut model, |model| !model.is_replaying());
-    assert_eq!(model.runs.shown.knobs().last().map(|it| it.0), Some(Some(Release::V8_5_8)));
+    assert_eq!(
+        model.runs.shown.knobs().last().map(|config| config.release),
+        Some(Some(Release::V8_5_8))
+    );
     assert_eq!(model.follow_strip(), None, "the steps are the same");
 
     // The answer goes while the action is under way, and a late report does not bring it back.

@@ -7,7 +7,7 @@ use crate::model::classroom::lesson::{LessonMsg, Stage};
 
 fn at_task(id: &str) -> Model {
     let mut model = opened(&format!("?lesson={id}"), "");
-    assert!(!model.is_concealed(), "the first steps have their picture");
+    assert!(!model.activity().hides_cluster(), "the first steps have their picture");
     lesson(&mut model, LessonMsg::ToTask);
     model
 }
@@ -28,16 +28,16 @@ fn each_task_that_says_find_hides_the_picture() {
 #[test]
 fn the_picture_returns_with_the_repair_or_the_solution() {
     let mut model = at_task("address-cache");
-    assert!(model.is_concealed());
+    assert!(model.activity().hides_cluster());
     type_line(&mut model, "faults");
     assert!(last_answer(&model).starts_with("A real cluster has no"));
     solve(&mut model);
-    assert!(!model.is_concealed());
+    assert!(!model.activity().hides_cluster());
 
     let mut model = at_task("address-cache");
     send(&mut model, Msg::Exercise(ExerciseMsg::SawSolution));
-    until(&mut model, |model| !model.is_concealed());
-    assert!(!at_task("scale-in").is_concealed());
+    until(&mut model, |model| !model.activity().hides_cluster());
+    assert!(!at_task("scale-in").activity().hides_cluster());
 }
 
 #[test]
@@ -109,5 +109,8 @@ fn the_last_lesson_asks_for_the_cause_before_the_repair() {
     assert_eq!(model.attempt().map(|attempt| attempt.commands), Some(0));
     send(&mut model, LessonMsg::Name("drill-dead-learners").into());
     solve(&mut model);
-    assert!(!model.is_like_drill() && model.run().named_cause() == Some("drill-dead-learners"));
+    assert!(
+        !model.activity().is_like_drill()
+            && model.run().named_cause() == Some("drill-dead-learners")
+    );
 }

@@ -30,7 +30,7 @@ fn nothing_is_asked_of_a_removed_world() {
     send(&mut model, Msg::SetKnob(1, Knob::ALL[0], 1));
     replay(&mut model);
     assert_eq!(model.runs.shown.knobs().len(), 1);
-    assert_eq!(model.runs.shown.knobs()[0].0, Some(Release::V8_5_8), "B is left as it was");
+    assert_eq!(model.runs.shown.knobs()[0].release, Some(Release::V8_5_8), "B is left as it was");
 }
 
 #[test]

@@ -23,7 +23,7 @@ fn press(model: &mut Model, name: &str) {
 }
 
 fn touch(model: &mut Model, part: Part) {
-    for effect in model.touch(part, 0, Some((7, 9))).effects {
+    for effect in model.update(ScreenMsg::Touch(part, 0, Some((7, 9))).into()).effects {
         if let Effect::Then(msg) = effect {
             send(model, msg);
         }
@@ -110,6 +110,7 @@ fn each_vote_of_an_opened_region_has_time_to_fly() {
     // Without the slow link, the four messages of an election take a few milliseconds.
     type_line(&mut model, "heal");
     model.open_region(RegionId(60));
+    model.refresh();
     touch(&mut model, Part::Switch(vec![StoreId(1)]));
     let has = |model: &Model, role| {
         let mut stores = model.run().worlds()[0].cluster.stores();

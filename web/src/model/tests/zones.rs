@@ -46,7 +46,7 @@ fn a_store_is_added_to_the_chosen_zone_and_another_is_moved_there() {
 fn no_item_runs_the_zone_of_its_example() {
     let model = playground();
     let things = [None, Some(EntityRef::Pd), Some(EntityRef::Store(StoreId(1)))];
-    let actions = things.into_iter().flat_map(|thing| model.actions_on(thing));
+    let actions = things.into_iter().flat_map(|thing| model.overlay_context().actions_on(thing));
     let with_zone = Vec::from_iter(actions.filter(|it| it.request.to_string().contains("z1")));
     assert!(with_zone.len() >= 4, "{with_zone:?}");
     for action in with_zone {

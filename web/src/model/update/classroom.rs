@@ -1,12 +1,10 @@
-//! Routes the messages of the course's pages, gives those pages their runs, and keeps the
-//! playground's controls from leading out of them.
+//! Routes the messages of the course's pages, and gives lessons and drills their runs. *Own*
+//! lessons and courses are those that a trainer has written; browser storage keeps them.
 
 use std::rc::Rc;
 
 use scenario::{HandIn, Record, Saved, Scenario, library};
 
-use crate::model::classroom::drill::DrillMsg;
-use crate::model::classroom::lesson::LessonMsg;
 use crate::model::classroom::progress::{ProgressMsg, ProgressRequest, attempt_mark};
 use crate::model::classroom::shelf::Item;
 use crate::model::classroom::{Page, PageRequest, SHELF_HEADING};
@@ -14,35 +12,43 @@ use crate::model::file::FileText;
 use crate::model::runs::RunKind;
 use crate::model::session::{OnReady, Session};
 use crate::model::share::Address;
-use crate::model::{BranchMsg, ClassroomMsg, Effect, Model, Msg, OverlayMsg, Sheet, Update};
+use crate::model::{ClassroomMsg, Effect, Model, Update};
 
 impl Model {
+    /// Passes a message to the course's page that it is for, or handles it for the overview.
     pub(super) fn use_classroom(&mut self, msg: ClassroomMsg) -> Update {
-        let (lab, lang) = (self.lab_address(), self.lang);
-        let (room, copied) = (&mut self.classroom, &mut self.share.copied);
-        let on_shelf = vec![Effect::KeepOwn, Effect::Focus(SHELF_HEADING.into())];
+        let lang = self.lang;
+        let lab_address = self.lab_address();
+        let classroom = &mut self.classroom;
+        let copied = &mut self.share.copied;
+        let sync_own_lessons = || vec![Effect::KeepOwn, Effect::Focus(SHELF_HEADING.into())];
         let effects = match msg {
             ClassroomMsg::Lesson(msg) => return self.use_lesson(msg),
             ClassroomMsg::Drill(msg) => return self.use_drill(msg),
-            ClassroomMsg::Trainer(msg) => return room.use_trainer(msg, &lab, copied, lang),
-            ClassroomMsg::Editor(msg) => return room.use_editor(msg, copied, lang),
-            ClassroomMsg::Refresh => return room.refresh(),
+            ClassroomMsg::Trainer(msg) => {
+                return classroom.use_trainer(msg, &lab_address, copied, lang);
+            }
+            ClassroomMsg::Editor(msg) => return classroom.use_editor(msg, copied, lang),
+            ClassroomMsg::Refresh => return classroom.refresh(),
             ClassroomMsg::Progress(msg) => self.use_progress(msg),
             ClassroomMsg::OpenFile(text) => self.open_handout(text),
-            ClassroomMsg::Download(id) => Vec::from_iter(room.shelf.get(&id).map(Item::download)),
+            ClassroomMsg::Download(id) => {
+                classroom.shelf.get(&id).map(Item::download).into_iter().collect()
+            }
             ClassroomMsg::Remove(id) => {
-                room.shelf.remove(&id);
-                on_shelf
+                classroom.shelf.remove(&id);
+                sync_own_lessons()
             }
             ClassroomMsg::Restore => {
-                room.shelf.restore();
-                on_shelf
+                classroom.shelf.restore();
+                sync_own_lessons()
             }
             ClassroomMsg::Copy(text) => vec![Effect::Copy(text)],
         };
         Update { redraw: true, effects }
     }
 
+    /// Passes on a message about the learner's name or progress, and carries out its request.
     fn use_progress(&mut self, msg: ProgressMsg) -> Vec<Effect> {
         match self.classroom.use_progress(msg, &self.runs, &mut self.exercise) {
             ProgressRequest::Effects(effects) => effects,
@@ -59,21 +65,23 @@ impl Model {
         }
     }
 
+    /// Opens a trainer's file with a lesson or a course, and keeps it in browser storage.
     fn open_handout(&mut self, text: FileText) -> Vec<Effect> {
         let address = match self.classroom.take_file(text, &self.share.page) {
             Ok(address) => address,
-            Err(why) => {
-                self.classroom.problem = Some(why);
+            Err(problem) => {
+                self.classroom.problem = Some(problem);
                 return vec![Effect::Focus("course-title".into())];
             }
         };
         let mut effects = vec![Effect::KeepOwn, Effect::SetAddress(address.request())];
         effects.extend(self.open_classroom(address).effects);
-        let is_asked = matches!(self.classroom.page, Some(Page::Name));
-        effects.push(Effect::Focus(if is_asked { "learner" } else { "course-title" }.into()));
+        let asks_for_name = matches!(self.classroom.page, Some(Page::Name));
+        effects.push(Effect::Focus(if asks_for_name { "learner" } else { "course-title" }.into()));
         effects
     }
 
+    /// Opens the course's page that an address names.
     pub(super) fn open_classroom(&mut self, address: Address) -> Update {
         self.share.page.clone_from(&address.page);
         match self.classroom.open(address, &mut self.share.copied, self.lang) {
@@ -92,26 +100,25 @@ impl Model {
     pub(super) fn resume(&mut self, start: Saved) {
         self.runs.reword(&start.scenario);
         self.classroom.earlier_run = None;
-        let (text, learners) = (start.scenario.to_string(), &self.classroom.learners);
-        let is_own = |scenario: &Scenario, record: &Record| {
+
+        // A run can be continued if it has the very same scenario, and is no other learner's.
+        let source = start.scenario.to_string();
+        let learners = &self.classroom.learners;
+        let can_continue = |scenario: &Scenario, record: &Record| {
             scenario.id == start.scenario.id
-                && scenario.to_string() == text
+                && scenario.to_string() == source
                 && learners.may_continue(attempt_mark(scenario, record))
         };
-        if !is_own(&self.runs.shown.scenario, &self.runs.shown.record()) {
+        if !can_continue(&self.runs.shown.scenario, &self.runs.shown.record()) {
             let last = self.runs.last_saved(|run| {
-                run.record.worlds.len() == 1 && is_own(&run.scenario, &run.record)
+                run.record.worlds.len() == 1 && can_continue(&run.scenario, &run.record)
             });
-            match last {
-                Some(number) => {
-                    self.change_run(|runs| runs.switch(number));
-                    self.exercise
-                        .recall_help(&self.classroom.memory.help, &self.runs.shown.scenario);
-                }
-                None => {
-                    self.classroom.earlier_run = self.earlier_run(&start.scenario);
-                    self.begin_with(start);
-                }
+            if let Some(number) = last {
+                self.change_run(|runs| runs.switch(number));
+                self.exercise.recall_help(&self.classroom.memory.help, &self.runs.shown.scenario);
+            } else {
+                self.classroom.earlier_run = self.earlier_run(&start.scenario);
+                self.begin_with(start);
             }
         }
         self.notice = None;
@@ -129,50 +136,20 @@ impl Model {
                 && self.classroom.learners.may_continue(attempt_mark(&run.scenario, &run.record))
         })?;
         let run = self.runs.saved(number)?;
-        let (scenario, record) = ((*run.scenario).clone(), run.record.clone());
-        HandIn::default().link(&Saved { scenario, record, looked_at: None }).ok()
+        let saved = Saved {
+            scenario: (*run.scenario).clone(),
+            record: run.record.clone(),
+            looked_at: None,
+        };
+        HandIn::default().link(&saved).ok()
     }
 
     /// Shows a new run. The one before stays among the saved runs.
     pub(super) fn begin_with(&mut self, Saved { scenario, record, .. }: Saved) {
         let scenario = self.runs.shared(Rc::new(scenario));
         self.change_run(|runs| runs.show(Session::open(scenario, record, OnReady::default())));
-        (self.notice, self.selected) = (None, None);
+        self.notice = None;
+        self.selected = None;
         self.viewing.release_distance();
-    }
-
-    pub(crate) fn is_in_course(&self) -> bool {
-        self.classroom.page.is_some()
-    }
-
-    /// Whether the page shows a run, as all but some of the course's pages do.
-    pub(crate) fn shows_run(&self) -> bool {
-        matches!(self.classroom.page, None | Some(Page::Lesson(_) | Page::Drill(_)))
-    }
-
-    /// Handles the messages that mean something else in the course, or nothing: keys and menus
-    /// must not lead out of a lesson, or show a drill's cluster.
-    #[expect(clippy::wildcard_enum_match_arm, reason = "a few messages out of all")]
-    pub(super) fn redirect(&mut self, msg: &Msg) -> Option<Update> {
-        if !self.is_in_course() {
-            return None;
-        }
-        let is_off = match msg {
-            Msg::Step(None) => return Some(self.use_lesson(LessonMsg::Continue)),
-            Msg::Restart if self.classroom.sitting().is_some() => {
-                return Some(self.use_lesson(LessonMsg::Restart));
-            }
-            Msg::Restart => return Some(self.use_drill(DrillMsg::Restart)),
-            Msg::PlayAll
-            | Msg::SetRelease(..)
-            | Msg::Bookmark(_)
-            | Msg::Sheet(Some(Sheet::History | Sheet::Build))
-            | Msg::Overlays(OverlayMsg::Palette(_))
-            | Msg::Branch(BranchMsg::Switch(_) | BranchMsg::Delete(_)) => true,
-            Msg::Branch(_) => self.is_concealed() || !self.is_in_exercise(),
-            Msg::Seek(_) | Msg::Side(_) | Msg::Overlays(_) | Msg::Graph(_) => self.is_concealed(),
-            _ => false,
-        };
-        is_off.then(Update::nothing)
     }
 }

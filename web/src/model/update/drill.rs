@@ -1,40 +1,41 @@
-//! Plays a drill's run: conceals it, has it judged, and replays it for the debrief.
+//! Drives the run of an on-call drill, in which the learner finds and repairs a hidden fault. The
+//! *debrief* then judges the attempt, reviews each command, and replays the run in the picture.
 
 use course::drill::Review;
 use course::{Drill, Status};
-use scenario::{Request, Run, RunInput, Saved};
+use scenario::{Run, RunInput, Saved};
 use sim::Millis;
 use sim::ids::SECOND;
 
 use crate::model::classroom::Page;
-use crate::model::classroom::drill::{DrillMsg, OnCall, refusal, refusal_in_drill};
+use crate::model::classroom::drill::{DrillMsg, OnCall};
 use crate::model::classroom::lesson::STAGE;
-use crate::model::{Effect, Model, Seek, Update};
+use crate::model::{Effect, Model, Seek, Submission, Update};
 
 /// How long before a command its replay begins, so that the state before it can be seen.
 const LEAD_IN_MS: u64 = 3 * SECOND;
 
 impl Model {
-    /// Whether the cluster's true state is hidden.
-    pub(crate) fn is_concealed(&self) -> bool {
-        self.classroom.on_call().is_some_and(|on_call| on_call.debrief.is_none())
-            || self.is_finding_out()
-    }
-
+    /// Opens a drill, and continues the learner's last run of it if there is one.
     pub(super) fn open_drill(&mut self, drill: Drill) -> Update {
         let start = Run::at_task(drill.scenario.clone());
-        let (scenario, record) = (drill.scenario.clone(), start.record().clone());
-        self.resume(Saved { scenario, record, looked_at: None });
+        let record = start.record().clone();
+        self.resume(Saved { scenario: drill.scenario.clone(), record, looked_at: None });
         self.classroom.page = Some(Page::Drill(Box::new(OnCall::new(drill, &start))));
         self.play_freely();
         Update::redraw()
     }
 
+    /// Handles a message of the open drill. Some apply only before the debrief, and some only in
+    /// it.
     pub(super) fn use_drill(&mut self, msg: DrillMsg) -> Update {
-        let Some(Page::Drill(on_call)) = &mut self.classroom.page else { return Update::nothing() };
-        match (msg, &mut on_call.debrief) {
-            (DrillMsg::Name(cause), None) => self.perform(RunInput::NameCause(cause.to_owned())),
+        let Some(Page::Drill(state)) = &mut self.classroom.page else { return Update::nothing() };
+        match (msg, &mut state.debrief) {
+            (DrillMsg::Name(cause), None) => {
+                self.submit(Submission::Inputs(vec![RunInput::NameCause(cause.to_owned())]))
+            }
             (DrillMsg::Finish, None) => self.finish_drill(),
+            // The review is done in slices, so that the page stays responsive.
             (DrillMsg::Review, Some((_, review))) => {
                 review.work();
                 if review.is_done() {
@@ -49,19 +50,22 @@ impl Model {
         }
     }
 
-    /// Begins again. The attempt counts if it has shown what helps, by a change or by its debrief.
+    /// Begins the drill again. If the learner has changed the cluster or seen the debrief, the next
+    /// attempt counts as one with help.
     fn restart_drill(&mut self) -> Update {
-        let Some(Page::Drill(on_call)) = &mut self.classroom.page else { return Update::nothing() };
+        let Some(Page::Drill(state)) = &mut self.classroom.page else { return Update::nothing() };
         // A run that is still being replayed has not reached its changes.
-        if self.runs.shown.is_replaying() && on_call.debrief.is_none() {
+        if self.runs.shown.is_replaying() && state.debrief.is_none() {
             return Update::nothing();
         }
-        let start = Saved::task(on_call.drill.scenario.clone());
+
+        let start = Saved::task(state.drill.scenario.clone());
         let mut effects = vec![Effect::Focus(STAGE.into())];
-        if on_call.debrief.take().is_some() || self.run().is_repair_begun() {
+        if state.debrief.take().is_some() || self.run().is_repair_begun() {
             self.exercise.saw_solution = true;
             effects.extend(self.classroom.note_status(Status::Shown, &self.runs));
         }
+
         self.begin_with(start);
         self.console.clear();
         self.play_freely();
@@ -71,54 +75,41 @@ impl Model {
 
     /// Judges the run, notes the result, and opens the debrief with a replay of the repair.
     fn finish_drill(&mut self) -> Update {
-        let own_status = self.classroom.status_if_solved(&self.exercise);
-        let Some(Page::Drill(on_call)) = &mut self.classroom.page else { return Update::nothing() };
+        let status_if_passed = self.classroom.status_if_solved(&self.exercise);
+        let Some(Page::Drill(state)) = &mut self.classroom.page else { return Update::nothing() };
         if self.runs.shown.is_replaying() {
             return Update::nothing();
         }
+
         self.runs.shown.capture();
         let run = self.runs.shown.run();
-        let Some(debrief) = on_call.drill.debrief(run) else { return Update::nothing() };
-        let (is_passed, review) = (debrief.is_passed(), Review::begin(run));
-        let first = review.commands().first().map(|command| command.at);
-        on_call.debrief = Some((debrief, review));
+        let Some(debrief) = state.drill.debrief(run) else { return Update::nothing() };
+        let is_passed = debrief.is_passed();
+        let review = Review::begin(run);
+        let first_command_at = review.commands().first().map(|command| command.at);
+        state.debrief = Some((debrief, review));
 
+        // The debrief of a failed drill shows the solution.
         self.exercise.saw_solution |= !is_passed;
-        let mut effects = self
-            .classroom
-            .note_status(if is_passed { own_status } else { Status::Shown }, &self.runs);
-        effects.extend([
-            Effect::Focus(STAGE.into()),
-            self.exercise.kept_help(&self.runs.shown.scenario),
-        ]);
+        let status = if is_passed { status_if_passed } else { Status::Shown };
+        let mut effects = self.classroom.note_status(status, &self.runs);
+        effects.push(Effect::Focus(STAGE.into()));
+        effects.push(self.exercise.kept_help(&self.runs.shown.scenario));
         effects.push(Effect::Later(DrillMsg::Review.into()));
         effects.extend(self.pause().effects);
-        if let Some(first) = first {
-            effects.extend(self.replay_from(first).effects);
+        if let Some(moment) = first_command_at {
+            effects.extend(self.replay_from(moment).effects);
         }
         Update { redraw: true, effects }
     }
 
+    /// Plays the recorded run from shortly before `moment`, but not from before the exercise.
     fn replay_from(&mut self, moment: Millis) -> Update {
-        let start = self.run().exercise_start().unwrap_or(Millis::ZERO);
-        let update =
-            self.seek(Seek::Moment(start.max(Millis(moment.0.saturating_sub(LEAD_IN_MS)))));
+        let exercise_start = self.run().exercise_start().unwrap_or(Millis::ZERO);
+        let Millis(ms) = moment;
+        let lead_in_start = Millis(ms.saturating_sub(LEAD_IN_MS));
+        let update = self.seek(Seek::Moment(lead_in_start.max(exercise_start)));
         self.play_freely();
         update
-    }
-
-    /// Refuses the requests if a concealed cluster does not take one of them.
-    pub(super) fn conceal(&mut self, requests: &[&Request]) -> Option<Update> {
-        if !self.is_concealed() {
-            return None;
-        }
-        let is_drill = self.classroom.on_call().is_some() || self.is_like_drill();
-        let named = self.run().named_cause();
-        let (request, key) = requests.iter().find_map(|request| {
-            let key = if is_drill { refusal_in_drill(request, named) } else { refusal(request) };
-            Some((request, key?))
-        })?;
-        self.console.refuse(request, self.lang.text(key));
-        Some(Update::redraw())
     }
 }

@@ -1,4 +1,5 @@
-//! Shows the branches that the history names, and decides when an earlier moment is replayed.
+//! Handles Undo, Redo and the list of branches, and decides when the run is replayed up to an
+//! earlier moment. That replay gives inspectors and Raft logs what the recorded views lack.
 
 use scenario::Record;
 use sim::Millis;
@@ -8,13 +9,14 @@ use view::scene::Layer;
 use crate::model::clock::Playing;
 use crate::model::history::{BranchRow, History, Jump, Past};
 use crate::model::journal::Section;
+use crate::model::refresh::Derived;
 use crate::model::session::OnReady;
 use crate::model::{BranchMsg, Effect, Mode, Model, Notice, Update};
 
 impl Model {
     pub(crate) fn history(&self) -> History<'_> {
         let set_up = self.share.set_up.as_ref();
-        History { runs: &self.runs, set_up, is_in_course: self.is_in_course() }
+        History { runs: &self.runs, set_up, is_in_course: self.activity().is_course() }
     }
 
     /// Undo also brings back a cluster that has just been removed.
@@ -26,8 +28,10 @@ impl Model {
         self.history().rows(self.lang)
     }
 
+    /// Handles Undo and Redo, and the switch to or the deletion of a saved branch.
     pub(crate) fn use_branches(&mut self, msg: BranchMsg) -> Update {
         let jump = match (msg, self.notice) {
+            // Right after a cluster was removed, Undo brings it back.
             (BranchMsg::Switch(number), _) | (BranchMsg::Undo, Some(Notice::Removed(number))) => {
                 self.notice = None;
                 Some(Jump::Saved(number))
@@ -41,6 +45,7 @@ impl Model {
                 return Update { redraw: true, effects };
             }
         };
+
         match jump {
             Some(Jump::Saved(number)) => self.change_run(|runs| runs.switch(number)),
             Some(Jump::Branch { record, inputs, until }) => {
@@ -49,14 +54,15 @@ impl Model {
             Some(Jump::Stay) => {}
             None => return Update::nothing(),
         }
-        match self.runs_by_itself() {
-            true => self.play_freely(),
-            false => self.playback.clock.playing = Playing::Paused,
+        if self.runs_by_itself() {
+            self.play_freely();
+        } else {
+            self.playback.clock.playing = Playing::Paused;
         }
         Update { redraw: true, effects: vec![self.kept()] }
     }
 
-    /// Shows the run that has the first `inputs` of a record and ends at `until`.
+    /// Shows a new branch that has the first `inputs` of a record and ends at `until`.
     pub(crate) fn show_branch(
         &mut self,
         record: &Record,
@@ -67,7 +73,8 @@ impl Model {
         self.change_run(|runs| runs.show(runs.shown.branch(record, inputs, until, on_ready)));
     }
 
-    /// Has the run replayed to the moment that is looked at, if an inspector or a Region needs it.
+    /// Starts a replay up to the shown moment if that is an earlier one, and an inspector or the
+    /// Raft logs need its full state. Drops the replay otherwise.
     pub(crate) fn follow_past(&mut self) {
         if self.past.has_questions() || self.playback.is_scrubbing() {
             return;
@@ -82,7 +89,8 @@ impl Model {
         }
     }
 
-    /// While time passes, only Raft logs keep the replay going: they are not recorded.
+    /// Whether that replay may run now. During play it does so only for the Raft logs, which are
+    /// not recorded.
     fn may_replay_past(&self) -> bool {
         (!self.playback.clock.is_playing() || self.viewing.scene.layers.has(Layer::Logs))
             && !self.runs.shown.is_replaying()
@@ -92,14 +100,14 @@ impl Model {
         self.past.is_under_way() && (self.may_replay_past() || self.past.has_questions())
     }
 
-    /// Does a slice of that replay, and shows its result. Returns whether there is more to do.
+    /// Does a slice of the replay up to the shown moment. Returns whether there is more to do.
     pub(crate) fn work_on_past(&mut self) -> bool {
         self.past.work(&mut self.console, &mut self.advice, self.lang);
         if self.past.is_under_way() {
             return true;
         }
         self.playback.redraw();
-        self.inspect();
+        self.invalidate(Derived::Inspector);
         false
     }
 }

@@ -1,18 +1,50 @@
-//! The way of an input: from the console or a menu into the run, and its answer back.
+//! The path of an input into the run. [`Model::submit`] is the one entrance: it asks the activity
+//! for permission, and has the input saved in browser storage. Only then does a message come back
+//! for [`Model::perform_saved`], so that an input that crashes the page cannot lose the run.
+//! The *activity* is what the visitor is doing, such as a lesson. An *action* is the commands of
+//! one click, and the *cursor* is the shown moment if that is not the newest.
 
-use scenario::{Outcome, Request, RunInput, Target};
+use scenario::{Outcome, Request, RunInput, Target, Wait};
+use text::text;
+use view::guide::{Highlight, Write, written_region};
 
+use crate::model::activity::Admission;
+use crate::model::classroom::checklist::CHECKLIST;
+use crate::model::classroom::lesson::LessonMsg;
 use crate::model::clock::Playing;
-use crate::model::console::{ConsoleRequest, answers};
+use crate::model::console::{ConsoleRequest, Entry, EntryKind, answers};
+use crate::model::guide::acting::Acting;
 use crate::model::history::is_question;
+use crate::model::menu::{Note, Place};
+use crate::model::refresh::Derived;
 use crate::model::session::OnReady;
 use crate::model::{ConsoleMsg, Effect, Model, Msg, Notice, Update};
 
+/// Something that the visitor wants done in the run.
+pub(crate) enum Submission {
+    /// An action that was clicked in the picture, the action bar or a menu.
+    Click {
+        /// The action's commands, with any waits between them.
+        requests: Vec<Request>,
+        /// The one cluster that it is for. `None` for the clusters that the console targets.
+        only: Option<usize>,
+        /// Where a refusal appears.
+        place: Place,
+    },
+    /// Typed or pasted lines.
+    Text(String),
+    /// A line that the palette, a menu or a form has built. It counts as typed.
+    Request(Request),
+    /// Inputs that have no console line: steps of the scenario, or the naming of a cause.
+    Inputs(Vec<RunInput>),
+}
+
 impl Model {
+    /// Passes a message to the console, and carries out its request, such as to submit a line.
     pub(super) fn use_console(&mut self, msg: ConsoleMsg) -> Update {
-        let worlds = self.run().worlds().len();
-        match self.console.update(msg, &self.frame.worlds[0], worlds, self.lang) {
-            Some(ConsoleRequest::Run(text)) => return self.choose_lines(&text),
+        let cluster_count = self.run().worlds().len();
+        match self.console.update(msg, &self.frame.worlds[0], cluster_count, self.lang) {
+            Some(ConsoleRequest::Run(text)) => return self.submit(Submission::Text(text)),
             Some(ConsoleRequest::ReportMissingJq) => self.notice = Some(Notice::JqMissing),
             Some(ConsoleRequest::CloseNotice) => self.notice = None,
             None => {}
@@ -20,139 +52,259 @@ impl Model {
         Update::redraw()
     }
 
-    /// Which worlds a line is for: those that were chosen, or else the one that the exercise has
-    /// repaired, or all.
+    /// The clusters that commands go to. Unless the visitor has chosen, that is all of them, or in
+    /// an exercise the first, which needs the repair.
     pub(crate) fn target(&self) -> Target {
-        let is_repaired = || 1 < self.frame.worlds.len() && self.is_in_exercise();
-        let suggested = || if is_repaired() { Target::One(0) } else { Target::All };
-        self.console.target.unwrap_or_else(suggested)
-    }
-
-    /// Carries out what was typed or pasted: one command, or several.
-    pub(crate) fn choose_lines(&mut self, text: &str) -> Update {
-        let inputs = self.console.read(text, self.target(), self.lang);
-        let mut update =
-            if inputs.is_empty() { Update::redraw() } else { self.perform_all(inputs) };
-        update.effects.insert(0, self.console.kept_history());
-        update
-    }
-
-    /// Carries out what was chosen in a menu, and keeps it among the console's older lines.
-    pub(crate) fn choose(&mut self, request: Request) -> Update {
-        self.console.remember(&request.to_string());
-        let mut update = self.perform(RunInput::Issue { request, target: self.target() });
-        update.effects.insert(0, self.console.kept_history());
-        update
-    }
-
-    /// Performs an input at the moment that is looked at. It is kept outside first: should it break
-    /// the page, the run survives.
-    pub(crate) fn perform(&mut self, input: RunInput) -> Update {
-        self.perform_all(vec![input])
-    }
-
-    /// The same for several inputs, one after the other.
-    pub(crate) fn perform_all(&mut self, inputs: Vec<RunInput>) -> Update {
-        let requests = Vec::from_iter(inputs.iter().filter_map(|input| match input {
-            RunInput::Issue { request, .. } => Some(request),
-            RunInput::StartStep(_) | RunInput::SetKnobs { .. } | RunInput::NameCause(_) => None,
-        }));
-        if let Some(update) = self.intercept(&requests, None).or_else(|| self.conceal(&requests)) {
-            return update;
+        match self.console.target {
+            Some(chosen) => chosen,
+            None if self.frame.worlds.len() > 1 && self.is_in_exercise() => Target::One(0),
+            None => Target::All,
         }
-        if self.is_in_course() && !self.is_in_exercise() && !inputs.iter().all(is_question) {
+    }
+
+    /// Passes a submission on to the run, if the activity admits it. Clicks, keys, menus and the
+    /// console all come through here.
+    pub(crate) fn submit(&mut self, submission: Submission) -> Update {
+        let target = self.target();
+        let is_typed = matches!(submission, Submission::Text(_) | Submission::Request(_));
+        let (inputs, click) = match submission {
+            Submission::Click { requests, only, place } => {
+                let target = only.map_or(target, Target::One);
+                let issue = |request| RunInput::Issue { request, target };
+                (requests.into_iter().map(issue).collect(), Some(place))
+            }
+            Submission::Text(text) => (self.console.read(&text, target, self.lang), None),
+            Submission::Request(request) => {
+                self.console.remember(&request.to_string());
+                (vec![RunInput::Issue { request, target }], None)
+            }
+            Submission::Inputs(inputs) => (inputs, None),
+        };
+
+        let mut update = match (self.activity().admit(&inputs), click) {
+            // The console has already answered the lines that it could not parse.
+            _ if is_typed && inputs.is_empty() => Update::redraw(),
+            (Admission::Accept, Some(place)) => self.start_action(inputs, place),
+            (Admission::Accept, None) => self.schedule(inputs),
+            (Admission::PlayStep, _) => self.use_lesson(LessonMsg::Continue),
+            (Admission::Hold(request), click) => self.ask_for_checklist(request, click),
+            (Admission::Refuse(request, reason), click) => self.refuse(request, reason, click),
+        };
+        if is_typed {
+            update.effects.insert(0, self.console.kept_history());
+        }
+        update
+    }
+
+    /// Shows why a request is refused: at the click if there was one, or else in the console.
+    fn refuse(
+        &mut self,
+        request: &Request,
+        reason_key: &'static str,
+        click: Option<Place>,
+    ) -> Update {
+        let reason = self.lang.text(reason_key);
+        match click {
+            Some(place) => {
+                let title = self.lang.text("lesson-refused").to_owned();
+                self.overlays.show_note(title, Note::plain(reason), place);
+            }
+            None => self.console.refuse(request, reason),
+        }
+        Update::redraw()
+    }
+
+    /// Refuses a request for now, and leads the learner to the lesson's checklist.
+    fn ask_for_checklist(&mut self, request: &Request, click: Option<Place>) -> Update {
+        if let Some(lesson) = self.classroom.sitting_mut() {
+            lesson.show_checklist();
+        }
+        let mut update = self.refuse(request, "checklist-first", click);
+        update.effects.push(Effect::Focus(CHECKLIST.into()));
+        update
+    }
+
+    /// Starts a clicked action. Its inputs up to the first wait are scheduled now, and
+    /// [`Model::continue_action`] takes up the rest.
+    fn start_action(&mut self, mut inputs: Vec<RunInput>, place: Place) -> Update {
+        if self.guide.acting.is_pending() && self.is_live() {
+            let note = Note::plain(self.lang.text("bar-busy"));
+            self.overlays.show_note(text!(self.lang, "guide-refused"), note, place);
+            return Update::redraw();
+        }
+        if let Some(region) = inputs.iter().filter_map(request_of).find_map(written_region) {
+            self.open_region(region);
+        }
+
+        // In an exercise, knowing when to wait is part of the task.
+        if self.is_in_exercise() {
+            inputs.retain(|input| {
+                !matches!(request_of(input), Some(Request::Wait(Wait::Until { .. })))
+            });
+        }
+        for request in inputs.iter().filter_map(request_of) {
+            self.console.remember(&request.to_string());
+        }
+
+        let mut action = Acting::new(inputs, place);
+        let mut update = self.schedule(action.take_batch());
+        // Only now, because a new branch forgets the action of the old run.
+        self.guide.acting = action;
+        update.effects.insert(0, self.console.kept_history());
+        update
+    }
+
+    /// Continues a clicked action once its wait is over. Returns `None` if nothing is due.
+    pub(super) fn continue_action(&mut self) -> Option<Update> {
+        if !self.guide.acting.is_pending() || !self.is_live() || !self.run().is_idle() {
+            return None;
+        }
+        let batch = self.guide.acting.take_batch();
+        Some(self.schedule(batch))
+    }
+
+    /// Sends admitted inputs to the run, at the shown moment. At an earlier moment than the newest,
+    /// queries are answered by a replay, and anything else starts a branch.
+    fn schedule(&mut self, inputs: Vec<RunInput>) -> Update {
+        let are_queries = inputs.iter().all(is_question);
+        if self.activity().is_course() && !self.is_in_exercise() && !are_queries {
             // A lesson has no branches before its task.
             self.playback.cursor = None;
         }
+
+        let mut effects = Vec::new();
         match self.playback.cursor {
-            Some(_) if inputs.iter().all(is_question) => {
-                for question in inputs {
-                    self.past.ask(question, &self.runs.shown, self.frame.at);
+            None => {
+                let session = &mut self.runs.shown;
+                session.is_viewed = false;
+                // A run that is still being replayed queues the inputs itself.
+                let due: Vec<RunInput> =
+                    inputs.into_iter().filter_map(|input| session.defer(input)).collect();
+                effects.push(Effect::Keep(self.runs.journal(&due)));
+                effects.extend(due.into_iter().map(|input| Effect::Then(Msg::CarryOut(input))));
+            }
+            Some(_) if are_queries => {
+                for query in inputs {
+                    self.past.ask(query, &self.runs.shown, self.frame.at);
                 }
-                Update::redraw()
             }
             Some(moment) => {
                 let record = self.runs.shown.record().into_owned();
-                let before = record.inputs.iter().filter(|input| input.at <= moment).count();
-                let on_ready = OnReady { inputs, look_at: None };
-                self.show_branch(&record, before, moment, on_ready);
-                Update { redraw: true, effects: vec![self.kept()] }
+                let earlier = record.inputs.iter().filter(|input| input.at <= moment).count();
+                self.show_branch(&record, earlier, moment, OnReady { inputs, look_at: None });
+                effects.push(self.kept());
             }
-            None => self.perform_now(inputs),
         }
-    }
-
-    /// Has inputs kept outside, then performed one after the other at the newest moment.
-    pub(crate) fn perform_now(&mut self, inputs: Vec<RunInput>) -> Update {
-        let shown = &mut self.runs.shown;
-        shown.is_viewed = false;
-        let inputs: Vec<RunInput> = inputs.into_iter().filter_map(|it| shown.defer(it)).collect();
-        let mut effects = vec![Effect::Keep(self.runs.journal(&inputs))];
-        effects.extend(inputs.into_iter().map(|input| Effect::Then(Msg::CarryOut(input))));
         Update { redraw: true, effects }
     }
 
-    /// Performs an input that has already been saved, so that a crash cannot lose it.
-    pub(crate) fn carry_out(&mut self, input: RunInput) -> Update {
-        if self.playback.cursor.is_some() || self.runs.shown.is_replaying() {
-            return self.perform(input);
+    /// Performs an input that has already been saved, and shows its result.
+    pub(crate) fn perform_saved(&mut self, input: RunInput) -> Update {
+        // Another message may have moved the cursor or changed the run since the input was saved.
+        if !self.is_live() {
+            return self.submit(Submission::Inputs(vec![input]));
         }
-        // That there is a run to go back to was read, and stands in the sheet of branches.
-        let is_read = |notice: &Notice| {
-            matches!(
-                notice,
-                Notice::Suspended(_) | Notice::DrillKept | Notice::Removed(_) | Notice::Quiet
-            )
-        };
-        self.notice = self.notice.filter(|notice| !is_read(notice));
-        (self.share.copied, self.exercise.answer) = (None, None);
+        self.notice.take_if(|notice| notice.ends_with_next_input());
+        self.share.copied = None;
+        self.exercise.answer = None;
         self.echo_steps();
-        let is_wait = matches!(&input, RunInput::Issue { request: Request::Wait(_), .. });
-        let is_command = matches!(&input, RunInput::Issue { request: Request::Command(_), .. });
-        if let RunInput::Issue { request, .. } = &input
-            && is_wait
-        {
-            self.console.open_wait = Some(request.clone());
+
+        let request = request_of(&input);
+        let is_command = matches!(request, Some(Request::Command(_)));
+        let is_wait = matches!(request, Some(Request::Wait(_)));
+        if is_wait && let Some(wait) = request {
+            self.console.open_wait = Some(wait.clone());
             // A wait has no answer, and a learner has no other sign that it was taken.
-            if self.is_in_course() {
-                self.console.echo(request);
+            if self.activity().is_course() {
+                self.console.echo(wait);
             }
         }
-        let mut is_done = false;
+
         let issued = self.runs.shown.perform(input);
-        let mut entries = issued.map(|at| answers(self.run(), at, self.lang)).unwrap_or_default();
-        if self.is_concealed() {
-            entries.iter_mut().for_each(|entry| entry.asked = None);
-        }
-        self.note_outcome(issued, &entries);
-        self.echo_steps();
-        if let Some(issued) = issued {
-            is_done = self.run().issued()[issued].outcomes.contains(&Some(Outcome::Done));
-            self.console.show(entries);
-            // Advice would solve a drill.
-            if !self.is_concealed() {
-                self.advice.begin(self.runs.shown.run(), issued, &mut self.console, self.lang);
-            }
-        }
+        self.show_answers(issued);
         self.look();
-        self.refresh_guide();
+        self.invalidate(Derived::Guide);
+
+        let has_succeeded = issued.is_some_and(|index| {
+            self.run().issued()[index].outcomes.contains(&Some(Outcome::Done))
+        });
+        // Start the clock if the input needs time to pass.
         match self.playback.clock.playing {
             Playing::Paused | Playing::Freely if self.guide.acting.is_pending() => {
-                self.play_freely()
+                self.play_freely();
             }
-            // It says itself how long.
+            // The clock runs until the wait is over, and then stops.
             Playing::Paused | Playing::Freely if is_wait => {
                 self.playback.clock.playing = Playing::Step;
             }
-            Playing::Paused if is_command && is_done => self.show_effect(),
+            Playing::Paused if is_command && has_succeeded => self.show_effect(),
             Playing::Paused | Playing::Freely | Playing::Step | Playing::Through => {}
         }
         self.playback.clock.notice();
         Update::redraw()
     }
 
-    /// Goes on with the replay of the run on the screen by a slice. Returns whether there is more
-    /// to do.
+    /// Shows the answers to an input that was just performed. `issued` is its index among the run's
+    /// requests, or `None` if it is no request.
+    fn show_answers(&mut self, issued: Option<usize>) {
+        // Causes and advice would solve a drill.
+        let is_hidden = self.activity().hides_cluster();
+        let mut entries =
+            issued.map(|index| answers(self.run(), index, self.lang)).unwrap_or_default();
+        if is_hidden {
+            entries.iter_mut().for_each(|entry| entry.asked = None);
+        }
+        self.note_outcome(issued, &entries);
+        self.echo_steps();
+
+        let Some(issued) = issued else { return };
+        self.console.show(entries);
+        if !is_hidden {
+            self.advice.begin(self.runs.shown.run(), issued, &mut self.console, self.lang);
+        }
+    }
+
+    /// Restarts the guide's pacing after an input, and reports a refusal at the click that caused
+    /// it. `issued` is the input's index among the run's requests, if it is a request.
+    pub(super) fn note_outcome(&mut self, issued: Option<usize>, answers: &[Entry]) {
+        let run = self.runs.shown.run();
+        let issued = issued.map(|index| &run.issued()[index]);
+        let write_in = |cluster: usize| {
+            let done = issued.filter(|issued| issued.outcomes[cluster] == Some(Outcome::Done))?;
+            Write::last(&run.worlds()[cluster].cluster, written_region(&done.request)?)
+        };
+        let writes = (0..run.worlds().len()).map(write_in).collect();
+
+        // If the input has caused an event worth seeing, time first stands still for it.
+        let newest_first = run.worlds()[0].cluster.events().iter().rev();
+        let mut new_events = newest_first.take_while(|event| event.at == run.now());
+        let has_highlight = new_events.any(|event| Highlight::of(&event.kind).is_some());
+        let should_pause = has_highlight && !self.is_in_beat();
+        self.guide.pace.begin_action(writes, should_pause);
+        self.playback.clock.align();
+
+        if let Some(place) = self.guide.acting.count_answer() {
+            self.show_refusal_at(place, answers);
+        }
+    }
+
+    /// If a cluster has refused a clicked action, says so at the click. A refusal by all clusters
+    /// also cancels the rest of the action.
+    fn show_refusal_at(&mut self, place: Place, answers: &[Entry]) {
+        let is_refused = |entry: &Entry| entry.kind == EntryKind::Refused;
+        let Some(refusal) = answers.iter().find(|entry| is_refused(entry)) else { return };
+        let title = if answers.iter().all(is_refused) {
+            self.guide.acting = Acting::default();
+            text!(self.lang, "guide-refused")
+        } else {
+            let release = self.cluster_name(refusal.world.unwrap_or_default());
+            text!(self.lang, "guide-refused-in", release)
+        };
+        self.overlays.show_note(title, Note::of(refusal, self.lang), place);
+    }
+
+    /// Replays one more slice of the current run. At the end, performs the inputs that were queued
+    /// meanwhile. Returns whether there is more to replay.
     pub(crate) fn replay(&mut self) -> bool {
         if self.run().limit().is_some() && self.run().now() < self.runs.shown.record().until {
             // The rest of the record cannot be replayed, and would be lost with the next save.
@@ -162,18 +314,35 @@ impl Model {
         let Some(OnReady { inputs, look_at }) = self.runs.shown.replay() else {
             return true;
         };
-        let outcome = self.runs.shown.outcome.take();
-        let difference = outcome.and_then(|outcome| outcome.notice(self.run()));
+
+        // A link records how its run ended. Say so if this version comes to another end.
+        let recorded_outcome = self.runs.shown.outcome.take();
+        let difference = recorded_outcome.and_then(|outcome| outcome.notice(self.run()));
         self.share.notes.extend(difference);
+
         self.leave_screen();
         if !inputs.is_empty() || look_at.is_some() {
             self.playback.cursor = None;
         }
         for input in inputs {
-            drop(self.carry_out(input));
+            drop(self.perform_saved(input));
         }
         self.playback.cursor = look_at.or(self.playback.cursor);
         self.look();
         false
+    }
+
+    /// Replays the rest of the current run at once. Only for runs that are known to be short.
+    pub(crate) fn finish_replay(&mut self) {
+        while self.runs.shown.is_replaying() {
+            self.replay();
+        }
+    }
+}
+
+fn request_of(input: &RunInput) -> Option<&Request> {
+    match input {
+        RunInput::Issue { request, .. } => Some(request),
+        RunInput::StartStep(_) | RunInput::SetKnobs { .. } | RunInput::NameCause(_) => None,
     }
 }

@@ -1,4 +1,6 @@
-//! Finds the learner's command behind a harm, by following the recorded causes of its event.
+//! Finds the learner's command that caused a harm (damage that an exercise does not allow), by
+//! following the recorded causes of the simulation's events. Commands of the *story*, the
+//! scenario's non-optional steps, are never blamed.
 
 use std::collections::BTreeSet;
 
@@ -8,120 +10,136 @@ use text::{Lang, text};
 use super::outage::Disruption;
 use super::{Harm, begins_with};
 use crate::file::Ban;
-use crate::run::{Outcome, Run};
+use crate::run::Run;
 
+/// The learner's command that caused a harm.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Blame {
-    /// Its place in [`Run::issued`].
+    /// The command's index in [`Run::issued`].
     pub issued: usize,
     /// How it interrupted the service, if the harm is an outage.
     pub(super) disruption: Option<Disruption>,
 }
 
-/// The commands of one world since the exercise began: the ID of the event that each would get, and
-/// its place in [`Run::issued`] unless it belongs to the story.
+/// The commands that one cluster has got since the exercise began.
 #[derive(Default)]
-pub(super) struct Commands(Vec<(EventId, Option<usize>)>);
+pub(super) struct Commands {
+    entries: Vec<LoggedCommand>,
+}
+
+struct LoggedCommand {
+    /// The ID of the command's event, if the cluster accepts the command.
+    event: EventId,
+    /// Its index in [`Run::issued`]; `None` for a command of the story.
+    request_index: Option<usize>,
+}
 
 impl Commands {
-    /// Notes a command that is about to follow these events.
-    pub(super) fn note(&mut self, events: &[Event], issued: Option<usize>) {
-        self.0.push((EventId(events.len() as u64), issued));
+    /// Records a command that is about to be applied to a cluster with these events.
+    pub(super) fn note(&mut self, events: &[Event], request_index: Option<usize>) {
+        self.entries.push(LoggedCommand { event: EventId(events.len() as u64), request_index });
     }
 
-    /// The events from the first command on, newest first.
+    /// The events since the first recorded command, newest first.
     pub(super) fn since<'a>(
         &self,
         events: &'a [Event],
     ) -> impl Iterator<Item = (EventId, &'a Event)> + use<'a> {
-        let first = self.0.first().map_or(events.len(), |(id, _)| id.0 as usize);
-        (first..events.len()).rev().map(|at| (EventId(at as u64), &events[at]))
+        let first = self.entries.first().map_or(events.len(), |command| command.event.0 as usize);
+        (first..events.len()).rev().map(|index| (EventId(index as u64), &events[index]))
     }
 
-    /// The latest of the learner's commands among the direct and indirect causes of an event.
+    /// The latest of the learner's commands among the direct and indirect causes of an event, as an
+    /// index in [`Run::issued`].
     pub(super) fn behind(&self, events: &[Event], event: EventId) -> Option<usize> {
-        let (first, _) = *self.0.first()?;
-        let mut open = BTreeSet::from([event]);
-        while let Some(id) = open.pop_last() {
+        let first_event = self.entries.first()?.event;
+        let mut to_visit = BTreeSet::from([event]);
+        while let Some(id) = to_visit.pop_last() {
             let event = &events[id.0 as usize];
-            // A refused command has no event, so the next command has noted the same ID.
+            // A refused command emits no event, so several entries can have this ID. Take the last.
             if matches!(event.kind, E::Commanded(_))
-                && let Some((_, Some(issued))) = self.0.iter().rfind(|(noted, _)| *noted == id)
+                && let Some(command) = self.entries.iter().rfind(|command| command.event == id)
+                && command.request_index.is_some()
             {
-                return Some(*issued);
+                return command.request_index;
             }
-            open.extend(event.causes.iter().copied().filter(|cause| first <= *cause));
+            to_visit.extend(event.causes.iter().copied().filter(|cause| *cause >= first_event));
         }
         None
     }
 
-    /// The command behind the latest event that passes a test and has one.
+    /// Like [`Self::cause_of`], for the latest matching event that the learner has caused.
     pub(super) fn behind_latest(
         &self,
         events: &[Event],
-        test: impl Fn(&E) -> bool,
+        predicate: impl Fn(&E) -> bool,
     ) -> Option<usize> {
-        let mut meant = self.since(events).filter(|(_, event)| test(&event.kind));
-        meant.find_map(|(id, _)| self.behind(events, id))
+        let mut matching = self.since(events).filter(|(_, event)| predicate(&event.kind));
+        matching.find_map(|(id, _)| self.behind(events, id))
     }
 }
 
 impl Run {
     /// The learner's command that caused a harm of [`Run::attempt`]. `None` if the harm follows
     /// from the story or from waiting.
-    pub fn blame(&self, world: usize, harm: &Harm) -> Option<Blame> {
-        let (seen, cluster) = (&self.watch.as_ref()?.worlds[world], &self.worlds[world].cluster);
-        let behind =
-            |test: &dyn Fn(&E) -> bool| seen.commands.behind_latest(cluster.events(), test);
-        let issued = match harm {
-            Harm::Outage(_) | Harm::Failures(_) => return seen.outages.longest(),
+    pub fn blame(&self, cluster_index: usize, harm: &Harm) -> Option<Blame> {
+        let judge = self.watch.as_ref()?;
+        let observed = &judge.worlds[cluster_index];
+        let cluster = &self.worlds[cluster_index].cluster;
+        let cause_of = |predicate: &dyn Fn(&E) -> bool| {
+            observed.commands.behind_latest(cluster.events(), predicate)
+        };
+
+        let request_index = match harm {
+            Harm::Outage(_) | Harm::Failures(_) => return observed.outages.longest(),
             Harm::Unwritable(table) => {
                 let table = cluster.tidb().table(table)?.id;
-                return seen.outages.present_in(cluster, table, &seen.commands);
+                return observed.outages.present_in(cluster, table, &observed.commands);
             }
             // A learner who was only slow to end the story's outage has no command to blame.
-            Harm::Downtime(most) if seen.is_slow(*most, self.now()) => None,
-            Harm::Downtime(_) => return seen.outages.longest(),
+            Harm::Downtime(max_ms) if observed.is_slow(*max_ms, self.now()) => None,
+            Harm::Downtime(_) => return observed.outages.longest(),
             Harm::Late(_) => None,
             Harm::DroppedTable(table) => {
-                behind(&|kind| matches!(kind, E::TableDropped { name, .. } if name == table))
+                cause_of(&|kind| matches!(kind, E::TableDropped { name, .. } if name == table))
             }
             Harm::LostWrites => {
-                behind(&|kind| matches!(kind, E::EntriesLost { .. } | E::EmptyRegionCreated(_)))
+                cause_of(&|kind| matches!(kind, E::EntriesLost { .. } | E::EmptyRegionCreated(_)))
             }
-            Harm::StoppedStore(store) => behind(&|kind| *kind == E::StoreStopped(*store)),
-            Harm::StoppedWrites => behind(&|kind| {
+            Harm::StoppedStore(store) => cause_of(&|kind| *kind == E::StoreStopped(*store)),
+            Harm::StoppedWrites => cause_of(&|kind| {
                 matches!(kind, E::Commanded(Command::SetLoad { writes_per_minute: 0, .. }))
             }),
             Harm::Banned(Ban::Command(words), _) => {
-                let mut issued = self.issued.iter().enumerate().skip(self.watch.as_ref()?.first);
-                let first = issued.find(|(_, issued)| {
+                let mut requests = self.issued.iter().enumerate().skip(judge.first);
+                let first_breach = requests.find(|(_, issued)| {
                     !self.is_of_story(issued)
-                        && issued.outcomes[world] == Some(Outcome::Done)
+                        && issued.is_accepted_in(cluster_index)
                         && begins_with(&issued.request, words)
                 });
-                first.map(|(at, _)| at)
+                first_breach.map(|(index, _)| index)
             }
             Harm::Banned(ban @ Ban::State(_), _) => {
                 let bans = &self.scenario.exercise.as_ref()?.rules.bans;
-                seen.broken[bans.iter().position(|(known, _)| known == ban)?]?.command
+                let ban_index = bans.iter().position(|(listed, _)| listed == ban)?;
+                observed.broken[ban_index]?.command
             }
         };
-        Some(Blame { issued: issued?, disruption: None })
+        Some(Blame { issued: request_index?, disruption: None })
     }
 
-    /// A harm in words for the learner, with the command that caused it.
-    pub fn explain(&self, world: usize, harm: &Harm, lang: Lang) -> String {
-        let what = harm.text(lang);
-        let blame = self.blame(world, harm);
-        let is_named = matches!(harm, Harm::Banned(Ban::Command(_), reason) if reason.is_empty());
-        let Some(Blame { issued, disruption }) = blame else { return what };
-        if is_named {
-            return what;
+    /// Describes a harm for the learner, with the command that caused it, if there is one.
+    pub fn explain(&self, cluster_index: usize, harm: &Harm, lang: Lang) -> String {
+        let description = harm.text(lang);
+        let Some(blame) = self.blame(cluster_index, harm) else { return description };
+        // The default text of a `forbid` rule already names the command.
+        if matches!(harm, Harm::Banned(Ban::Command(_), reason) if reason.is_empty()) {
+            return description;
         }
-        let harm = what.trim_end_matches(['.', '。']);
-        let command = self.scenario.named(&self.issued[issued].request);
-        match disruption {
+
+        let harm = description.trim_end_matches(['.', '。']);
+        let command = self.scenario.named(&self.issued[blame.issued].request);
+        match blame.disruption {
             None => text!(lang, "blame-command", harm, command),
             Some(Disruption::Pd) => text!(lang, "blame-pd", harm, command),
             Some(Disruption::Election(store, region)) => {

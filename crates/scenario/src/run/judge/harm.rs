@@ -1,4 +1,5 @@
-//! The reasons, beside an open goal, why an exercise is not solved.
+//! The reasons, other than an unmet goal, why an exercise is not solved: the learner did damage, or
+//! the run did not start as prescribed.
 
 use commands::words::Span;
 use sim::{Release, StoreId};
@@ -9,18 +10,18 @@ use crate::file::{Ban, Text};
 /// Damage beyond what an exercise allows.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Harm {
-    /// A table of the start was dropped. A new one of the same name does not have its rows.
+    /// An initial table was dropped. A new one of the same name does not have its rows.
     DroppedTable(String),
     LostWrites,
     /// A `forbid` or `never` rule was broken; with the author's reason, which may be empty.
     Banned(Ban, Text),
-    /// The goals were not reached within so many milliseconds.
+    /// The goals were not reached within this limit, in milliseconds.
     Late(u64),
-    /// Tables were unwritable for more than so many milliseconds.
+    /// Tables were unwritable for longer than this limit, in milliseconds.
     Downtime(u64),
-    /// The learner's commands interrupted clients for more than so many milliseconds.
+    /// The learner's commands interrupted clients for longer than this limit, in milliseconds.
     Outage(u64),
-    /// Clients gave up more than so many writes.
+    /// Clients gave up more writes than this limit.
     Failures(u64),
     /// A store that ran at the start is stopped.
     StoppedStore(StoreId),
@@ -55,7 +56,7 @@ impl Harm {
     }
 }
 
-/// How a run differs from the start that its exercise gives.
+/// How a run deviates from the start that its exercise prescribes. Such a run does not count.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Foul {
     /// It did not start in this release, or its behavior was changed without an upgrade.

@@ -1,8 +1,12 @@
-//! The judge of exercises, for the page and the command line alike.
+//! Judges a learner's attempt at a scenario's exercise, for the page and the command line alike.
 //!
-//! An exercise is solved if the run began as the scenario says, and its goals have held for a
-//! while after the last command without harm. The judge looks at the cluster, not at how the
-//! learner got there; only `forbid` is about commands. The cause graph ties each harm to a command.
+//! An exercise is solved if the run began as the scenario prescribes, its goals have held for a
+//! while after the last command, and there is no [`Harm`] (damage that the rules do not allow).
+//! The judge looks at the cluster's state, not at the commands; only `forbid` rules are about
+//! those. The *story* is the scenario's non-optional steps; all other requests are the learner's.
+//!
+//! Start with [`Run::attempt`]. `state` samples the clusters during the exercise, `outage` measures
+//! the outages that the learner caused, and `blame` finds the command that caused a harm.
 
 mod blame;
 mod harm;
@@ -12,33 +16,33 @@ mod watch;
 use commands::Request;
 use sim::file::FileCommand;
 use sim::ids::{MINUTE, SECOND};
-use sim::{Cluster, Command, Millis, TableCommand};
+use sim::{Cluster, Command, Millis, Release, TableCommand};
 
-use super::record::RunInput;
+use super::record::{ClusterConfig, RunInput};
 use super::{Issued, Outcome, Run, holds, met};
 use crate::file::{Ban, Criterion, Exercise, Role, Step, Text};
 pub use blame::Blame;
 pub use harm::{Foul, Harm};
 pub(super) use watch::Watch;
 
-/// How far an exercise is solved.
+/// The judge's assessment of a learner's attempt at the exercise.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Attempt {
     /// For each goal of the exercise, whether it is met now.
     pub met: Vec<bool>,
     /// The damage beyond what the exercise allows.
     pub harms: Vec<Harm>,
-    /// Why the run does not count, whatever it has reached.
+    /// Why the attempt does not count, even if it meets the goals.
     pub foul: Option<Foul>,
-    /// The number of commands that were carried out, beside those of the story.
+    /// The number of the learner's commands that were accepted.
     pub commands: usize,
-    /// The listed mistake that the learner has made.
+    /// The index of the scenario's `mistake` step that the learner's commands match.
     pub useless_step: Option<usize>,
-    /// Whether PD has had nothing to do for a while since the last command.
+    /// Whether PD and TiUP are idle, although the last command has had time to start a repair.
     pub is_idle: bool,
     /// Whether a solution of the scenario was played.
     pub is_played: bool,
-    /// The hints that respond to what was tried.
+    /// The hints whose `when` lines hold now.
     pub responses: Vec<Text>,
     /// The time for which the goals still have to hold.
     pub hold_left_ms: u64,
@@ -55,7 +59,7 @@ impl Attempt {
         self.met.iter().all(|met| *met) && self.harms.is_empty()
     }
 
-    /// Whether the goals have also kept holding, in a run that counts.
+    /// Whether the goals have also held for long enough, in a run that began as prescribed.
     pub fn is_solved(&self) -> bool {
         self.is_met() && self.hold_left_ms == 0 && self.foul.is_none()
     }
@@ -66,8 +70,8 @@ impl Attempt {
     }
 }
 
-/// How long a repair has to begin. A command can wait for a heartbeat of a Region, which comes
-/// every minute. TiKV: `pd-heartbeat-tick-interval`.
+/// How long a repair may take to begin. A command may have to wait for a Region's next heartbeat,
+/// which comes every minute. TiKV: `pd-heartbeat-tick-interval`.
 const TIME_TO_BEGIN: u64 = 2 * MINUTE;
 
 /// The longest time that [`Run::settle_attempt`] waits for the goals, since some repairs never end.
@@ -82,58 +86,55 @@ impl Exercise {
 }
 
 impl Run {
-    /// How far the scenario's exercise is solved in this world. `None` if it has none, and before
-    /// it begins.
-    pub fn attempt(&self, world: usize) -> Option<Attempt> {
-        let (exercise, watch) = (self.scenario.exercise.as_ref()?, self.watch.as_ref()?);
+    /// Assesses the learner's attempt in one cluster. `None` if the scenario has no exercise, or
+    /// the exercise has not begun.
+    pub fn attempt(&self, cluster_index: usize) -> Option<Attempt> {
+        let exercise = self.scenario.exercise.as_ref()?;
+        let observed = &self.watch.as_ref()?.worlds[cluster_index];
+        // The judge may start early, during the story's last wait.
         self.exercise_start()?;
-        let (cluster, seen) = (&self.worlds[world].cluster, &watch.worlds[world]);
-        let tried: Vec<&Issued> = self.tried(world).collect();
-        let done = tried.iter().filter(|issued| issued.outcomes[world] == Some(Outcome::Done));
-        let done: Vec<&Issued> = done.copied().collect();
-        let last = done.last().map(|issued| issued.at);
-        let met = met(&exercise.goals, cluster);
+        let cluster = &self.worlds[cluster_index].cluster;
+        let now = self.now();
 
-        let mut harms = seen.final_harms(exercise, cluster);
-        for (ban, reason) in &exercise.rules.bans {
-            if let Ban::Command(words) = ban
-                && done.iter().any(|issued| begins_with(&issued.request, words))
-            {
-                harms.push(Harm::Banned(ban.clone(), reason.clone()));
-            }
-        }
-        harms.extend(seen.present_harms(exercise, cluster));
+        let tried: Vec<&Issued> = self.tried(cluster_index).collect();
+        let accepted: Vec<&Issued> =
+            tried.iter().copied().filter(|issued| issued.is_accepted_in(cluster_index)).collect();
+        let last_command_at = accepted.last().map(|issued| issued.at);
+        let has_had_time = last_command_at.is_some_and(|at| now >= at.after(TIME_TO_BEGIN));
+        let mut played_steps = tried.iter().filter_map(|issued| issued.origin.step());
 
-        let reached = seen.met_since.filter(|_| met.iter().all(|met| *met));
-        let held = reached.map(|since| self.now().since(since.max(last.unwrap_or(since))));
-        let responses = exercise.responses.iter().filter(|response| {
-            let is_so = |criterion| applies(criterion, cluster, &tried, tried.last(), world);
-            !tried.is_empty() && response.criteria.iter().all(is_so)
-        });
-        let mut steps = tried.iter().filter_map(|issued| issued.origin.step());
+        let mut harms = observed.final_harms(exercise, cluster);
+        harms.extend(forbidden_command_harms(exercise, &accepted));
+        harms.extend(observed.present_harms(exercise, cluster));
+
+        // Each command restarts the time for which the goals have to hold.
+        let goals_met = met(&exercise.goals, cluster);
+        let met_since = if goals_met.contains(&false) { None } else { observed.met_since };
+        let held_ms =
+            met_since.map_or(0, |since| now.since(since.max(last_command_at.unwrap_or(since))));
+
         Some(Attempt {
-            met,
+            met: goals_met,
             harms,
-            foul: self.foul(world, seen.was_met),
-            commands: done.len(),
-            useless_step: listed_mistake(&self.scenario.steps, &tried, &done),
-            is_idle: last.is_some_and(|at| at.after(TIME_TO_BEGIN) <= self.now())
-                && !is_at_work(cluster),
-            is_played: steps.any(|step| self.scenario.steps[step].is_solution()),
-            responses: responses.map(|response| response.text.clone()).collect(),
-            hold_left_ms: exercise.hold_ms().saturating_sub(held.unwrap_or(0)),
-            downtime_ms: seen.downtime_ms(self.now()),
-            lost_writes: seen.lost_writes(cluster),
-            elapsed_ms: reached.unwrap_or(self.now()).since(seen.since),
+            foul: self.foul(cluster_index, observed.was_met),
+            commands: accepted.len(),
+            useless_step: listed_mistake(&self.scenario.steps, &tried, &accepted),
+            is_idle: has_had_time && !is_at_work(cluster),
+            is_played: played_steps.any(|step| self.scenario.steps[step].is_solution()),
+            responses: applicable_hints(exercise, cluster, &tried, cluster_index),
+            hold_left_ms: exercise.hold_ms().saturating_sub(held_ms),
+            downtime_ms: observed.downtime_ms(now),
+            lost_writes: observed.lost_writes(cluster),
+            elapsed_ms: met_since.unwrap_or(now).since(observed.since),
         })
     }
 
-    /// The requests for this world since the exercise began, beside those of the story.
-    pub fn tried(&self, world: usize) -> impl Iterator<Item = &Issued> {
-        let first = self.watch.as_ref().map_or(self.issued.len(), |watch| watch.first);
-        self.issued[first..]
-            .iter()
-            .filter(move |issued| !self.is_of_story(issued) && issued.outcomes[world].is_some())
+    /// The learner's requests to this cluster since the exercise began, including refused ones.
+    pub fn tried(&self, cluster_index: usize) -> impl Iterator<Item = &Issued> {
+        let first = self.watch.as_ref().map_or(self.issued.len(), |judge| judge.first);
+        self.issued[first..].iter().filter(move |issued| {
+            !self.is_of_story(issued) && issued.outcomes[cluster_index].is_some()
+        })
     }
 
     /// The ID of the cause that the learner named last before the repair began.
@@ -141,28 +142,31 @@ impl Run {
         self.named_cause.as_deref()
     }
 
-    /// Whether the learner has changed the first world. A refused command has not, so it can test
-    /// a suspicion.
+    /// Whether the learner has changed the first cluster. A refused command does not count, so the
+    /// learner can use one to test a suspicion.
     pub fn is_repair_begun(&self) -> bool {
-        self.tried(0).any(|it| it.outcomes[0] == Some(Outcome::Done) && is_change(&it.request))
+        self.tried(0).any(|issued| issued.is_accepted_in(0) && is_change(&issued.request))
     }
 
     /// Lets the commands of an attempt take effect: time passes until the exercise is solved or
     /// lost, or until PD and TiUP have had nothing to do for a while.
-    pub fn settle_attempt(&mut self, world: usize) {
-        let mut settling = Settling::begin(self, world);
-        while settling.step(self) {}
+    pub fn settle_attempt(&mut self, cluster_index: usize) {
+        let mut settler = Settling::begin(self, cluster_index);
+        while settler.step(self) {}
     }
 
-    /// The choices of a step's prediction that are right in the first world at this moment.
+    /// The indices of the choices of a step's prediction that are right in the first cluster now.
     pub(super) fn right_choices_now(&self, step: usize) -> Vec<usize> {
         let Some(prediction) = &self.scenario.steps[step].prediction else { return Vec::new() };
-        let own = self.issued.iter().filter(|issued| issued.origin.step() == Some(step));
-        let (own, cluster): (Vec<&Issued>, _) = (own.collect(), &self.worlds[0].cluster);
+        let cluster = &self.worlds[0].cluster;
+        let requests: Vec<&Issued> =
+            self.issued.iter().filter(|issued| issued.origin.step() == Some(step)).collect();
+
         let is_right = |choice: &usize| {
             let criteria = &prediction.choices[*choice].criteria;
-            let is_so = |criterion| applies(criterion, cluster, &own, own.first(), 0);
-            !criteria.is_empty() && criteria.iter().all(is_so)
+            let is_true = |criterion| applies(criterion, cluster, &requests, requests.first(), 0);
+            // A choice without an `if` line is always wrong.
+            !criteria.is_empty() && criteria.iter().all(is_true)
         };
         (0..prediction.choices.len()).filter(is_right).collect()
     }
@@ -171,40 +175,53 @@ impl Run {
         issued.origin.step().is_some_and(|step| !self.scenario.steps[step].optional)
     }
 
-    /// Compares the record with the start that the scenario gives.
-    fn foul(&self, world: usize, was_met: bool) -> Option<Foul> {
-        let (scenario, record) = (&self.scenario, &self.record);
-        let release = scenario.releases[0];
-        let mut story = Vec::new();
-        let mut is_changed = record.worlds[world] != (Some(release), release.knobs());
-        for input in &record.inputs {
-            match input.action {
-                RunInput::SetKnobs { world: of, knobs, .. } => {
-                    is_changed |= of == world && knobs != release.knobs();
-                }
-                RunInput::StartStep(step) if !scenario.steps[step].optional => {
-                    story.push((step, input.at));
-                }
-                RunInput::StartStep(_) | RunInput::Issue { .. } | RunInput::NameCause(_) => {}
-            }
-        }
-        if is_changed {
+    /// How the run's start deviates from the one that the scenario prescribes, if it does.
+    /// `was_met_at_start` says whether the goals were already met when the exercise began.
+    fn foul(&self, cluster_index: usize, was_met_at_start: bool) -> Option<Foul> {
+        let release = self.scenario.releases[0];
+        if !self.keeps_release(cluster_index, release) {
             return Some(Foul::OtherRelease(release));
         }
-        if record.seed != scenario.seed {
+        if self.record.seed != self.scenario.seed {
             return Some(Foul::OtherSeed);
         }
-        let mut early = self.issued[..self.watch.as_ref()?.first].iter();
-        let is_own = |issued: &&Issued| {
-            !self.is_of_story(issued) && issued.outcomes[world] == Some(Outcome::Done)
-        };
-        if let Some(issued) = early.find(is_own) {
+
+        let before_exercise = &self.issued[..self.watch.as_ref()?.first];
+        let early_command = before_exercise
+            .iter()
+            .find(|issued| !self.is_of_story(issued) && issued.is_accepted_in(cluster_index));
+        if let Some(issued) = early_command {
             return Some(Foul::EarlyCommand(issued.request.to_string()));
         }
-        // Readers pause between steps, which is only a foul if the pause has done the work.
-        let has_paused = story.iter().any(|(_, at)| Millis::ZERO < *at);
-        let is_in_order = story.is_sorted_by(|(a, _), (b, _)| a < b);
-        (!is_in_order || was_met && has_paused).then_some(Foul::OtherSteps)
+
+        let mut story_starts = Vec::new();
+        for input in &self.record.inputs {
+            if let RunInput::StartStep(step) = input.action
+                && !self.scenario.steps[step].optional
+            {
+                story_starts.push((step, input.at));
+            }
+        }
+        // Learners may pause between steps, unless the cluster repairs itself during the pause.
+        let has_paused = story_starts.iter().any(|(_, at)| *at > Millis::ZERO);
+        let is_in_order = story_starts.is_sorted_by(|(step, _), (next_step, _)| step < next_step);
+        (!is_in_order || (was_met_at_start && has_paused)).then_some(Foul::OtherSteps)
+    }
+
+    /// Whether the cluster began as `release`, and no input has given it other behaviors.
+    fn keeps_release(&self, cluster_index: usize, release: Release) -> bool {
+        let is_switched = self.record.inputs.iter().any(|input| {
+            matches!(input.action, RunInput::SetKnobs { world: target, knobs, .. }
+                if target == cluster_index && knobs != release.knobs())
+        });
+        self.record.worlds[cluster_index] == ClusterConfig::from_release(release) && !is_switched
+    }
+}
+
+impl Issued {
+    /// Whether it is a command that this cluster has carried out.
+    fn is_accepted_in(&self, cluster_index: usize) -> bool {
+        self.outcomes[cluster_index] == Some(Outcome::Done)
     }
 }
 
@@ -218,16 +235,18 @@ pub struct Settling {
 }
 
 impl Settling {
-    /// Begins at the run's present moment.
-    pub fn begin(run: &Run, world: usize) -> Settling {
+    /// Starts at the run's current time.
+    pub fn begin(run: &Run, cluster_index: usize) -> Settling {
         let hold_ms = run.scenario.exercise.as_ref().map_or(0, Exercise::hold_ms);
-        let end = run.now().after(TIME_TO_SETTLE).after(hold_ms);
-        Settling { world, end, worked_at: run.now() }
+        let deadline = run.now().after(TIME_TO_SETTLE).after(hold_ms);
+        Settling { world: cluster_index, end: deadline, worked_at: run.now() }
     }
 
-    /// Lets five seconds pass. Returns `false` instead once the attempt has settled.
+    /// Advances the run by five seconds and returns `true`, unless the attempt is decided or no
+    /// repair is in progress.
     pub fn step(&mut self, run: &mut Run) -> bool {
-        if !run.can_go_towards(self.end.min(self.worked_at.after(TIME_TO_BEGIN))) {
+        let give_up_at = self.end.min(self.worked_at.after(TIME_TO_BEGIN));
+        if !run.can_go_towards(give_up_at) {
             return false;
         }
         let Some(attempt) = run.attempt(self.world) else { return false };
@@ -235,6 +254,8 @@ impl Settling {
         if is_untried || attempt.is_solved() || attempt.is_lost() {
             return false;
         }
+
+        // Goals that are met count as activity: they still have to hold for a while.
         if attempt.is_met() || is_at_work(&run.worlds[self.world].cluster) || !run.is_idle() {
             self.worked_at = run.now();
         }
@@ -249,60 +270,98 @@ pub fn is_change(request: &Request) -> bool {
     !matches!(command, Command::File(FileCommand::Write(..)) | Command::Table(TableCommand::Use(_)))
 }
 
+/// Whether an operator, an unsafe recovery or a TiUP command is running.
 fn is_at_work(cluster: &Cluster) -> bool {
     cluster.pd().operators().next().is_some()
         || cluster.pd().recovery().stage().is_running()
         || cluster.tiup().is_busy()
 }
 
-/// Whether a criterion holds after the requests `tried`. `refused` is about `subject`.
+/// A harm for each `forbid` rule that one of the accepted commands breaks.
+fn forbidden_command_harms(exercise: &Exercise, accepted: &[&Issued]) -> Vec<Harm> {
+    let mut harms = Vec::new();
+    for (ban, reason) in &exercise.rules.bans {
+        if let Ban::Command(words) = ban
+            && accepted.iter().any(|issued| begins_with(&issued.request, words))
+        {
+            harms.push(Harm::Banned(ban.clone(), reason.clone()));
+        }
+    }
+    harms
+}
+
+/// The hints whose `when` lines all hold. None appears before the learner has tried something.
+fn applicable_hints(
+    exercise: &Exercise,
+    cluster: &Cluster,
+    tried: &[&Issued],
+    cluster_index: usize,
+) -> Vec<Text> {
+    if tried.is_empty() {
+        return Vec::new();
+    }
+    let is_true = |criterion| applies(criterion, cluster, tried, tried.last(), cluster_index);
+    let hints = exercise.responses.iter().filter(|hint| hint.criteria.iter().all(is_true));
+    hints.map(|hint| hint.text.clone()).collect()
+}
+
+/// Evaluates the test of an `if` or `when` line. A `tried` test searches all of `requests`, and a
+/// `refused` test is about the single request `subject`.
 fn applies(
     criterion: &Criterion,
     cluster: &Cluster,
-    tried: &[&Issued],
+    requests: &[&Issued],
     subject: Option<&&Issued>,
-    world: usize,
+    cluster_index: usize,
 ) -> bool {
     match criterion {
         Criterion::State(check) => holds(&check.condition, cluster) == check.holds,
-        Criterion::Tried { holds, words } => {
-            tried.iter().any(|issued| begins_with(&issued.request, words)) == *holds
+        Criterion::Tried { holds: expected, words } => {
+            let was_tried = requests.iter().any(|issued| begins_with(&issued.request, words));
+            was_tried == *expected
         }
-        Criterion::Refused { holds, text } => {
-            let outcome = subject.and_then(|issued| issued.outcomes[world].as_ref());
-            matches!(outcome, Some(Outcome::Refused(why)) if why.to_string().contains(text))
-                == *holds
+        Criterion::Refused { holds: expected, text } => {
+            let outcome = subject.and_then(|issued| issued.outcomes[cluster_index].as_ref());
+            let was_refused = matches!(outcome, Some(Outcome::Refused(refusal))
+                if refusal.to_string().contains(text));
+            was_refused == *expected
         }
     }
 }
 
-/// Whether a request, as it is printed, begins with these whole words, in any case. A flag among
-/// them may stand anywhere.
+/// Whether the printed request starts with these whole words, ignoring case. A `--flag` among the
+/// words matches at any position.
 fn begins_with(request: &Request, words: &str) -> bool {
-    let (line, words) = (request.to_string().to_lowercase(), words.to_lowercase());
-    let (flags, start): (Vec<&str>, Vec<&str>) =
+    let line = request.to_string().to_lowercase();
+    let words = words.to_lowercase();
+    let (flags, prefix): (Vec<&str>, Vec<&str>) =
         words.split(' ').partition(|word| word.starts_with("--"));
-    let rest = line.strip_prefix(&start.join(" "));
-    rest.is_some_and(|rest| !rest.starts_with(char::is_alphanumeric))
-        && flags.iter().all(|flag| line.split([' ', '=']).any(|word| word == *flag))
+
+    let Some(rest) = line.strip_prefix(&prefix.join(" ")) else { return false };
+    let ends_mid_word = rest.starts_with(char::is_alphanumeric);
+    !ends_mid_word && flags.iter().all(|flag| line.split([' ', '=']).any(|word| word == *flag))
 }
 
-/// The mistake that matches the commands that were tried, or those that were carried out.
-fn listed_mistake(steps: &[Step], tried: &[&Issued], done: &[&Issued]) -> Option<usize> {
-    let given = [tried, done].map(|issued| commands(issued.iter().map(|one| &one.request)));
+/// The index of the scenario's mistake step that the learner has reproduced, either with all
+/// commands that were tried, or with the accepted ones alone.
+fn listed_mistake(steps: &[Step], tried: &[&Issued], accepted: &[&Issued]) -> Option<usize> {
+    let sequences =
+        [tried, accepted].map(|requests| commands(requests.iter().map(|issued| &issued.request)));
+
     let mistakes = steps.iter().enumerate().filter(|(_, step)| step.is_mistake());
-    let made = mistakes.filter_map(|(at, step)| {
-        let own = commands(step.lines.iter().map(|line| &line.request));
-        // A lesson's mistake is often the right command without its preparation.
-        let is_like = |given: &Vec<&Command>| match step.role {
-            Role::Mistake => *given == own,
-            Role::Plain | Role::Solution => given.ends_with(&own),
+    let reproduced = mistakes.filter_map(|(index, step)| {
+        let step_commands = commands(step.lines.iter().map(|line| &line.request));
+        // A lesson's mistake is often the right command without its preparation, so it has to
+        // match exactly. A cure that does not help only has to match the last commands.
+        let matches_step = |sequence: &Vec<&Command>| match step.role {
+            Role::Mistake => *sequence == step_commands,
+            Role::Plain | Role::Solution => sequence.ends_with(&step_commands),
         };
-        let is_made = !own.is_empty() && given.iter().any(is_like);
-        is_made.then_some((own.len(), at))
+        let is_reproduced = !step_commands.is_empty() && sequences.iter().any(matches_step);
+        is_reproduced.then_some((step_commands.len(), index))
     });
-    // One mistake may end like another.
-    made.max().map(|(_, at)| at)
+    // One mistake may be a suffix of another, so take the longest.
+    reproduced.max().map(|(_, index)| index)
 }
 
 fn commands<'a>(requests: impl Iterator<Item = &'a Request>) -> Vec<&'a Command> {

@@ -1,4 +1,5 @@
-//! The outages that the learner has caused, apart from the one with which the exercise began.
+//! Measures the outages that the learner's commands cause during an exercise, apart from the outage
+//! with which it began, and attributes each to a command (a [`Blame`]).
 //!
 //! They are measured by Region: a table that is unwritable from the start can still have Regions
 //! that serve clients, and a careless repair interrupts those.
@@ -40,63 +41,81 @@ enum Service {
     Reads,
 }
 
-/// The part of the cluster that does not serve.
+/// The part of the cluster that has stopped serving clients.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Victim {
     Pd,
     Region(Arc<Region>),
 }
 
+/// One sample in which a part of the cluster served worse than before.
+struct OutageSample {
+    at: Millis,
+    part: Victim,
+    /// `None` if no command of the learner caused the outage.
+    blame: Option<Blame>,
+}
+
+/// The outages of one cluster during an exercise.
 pub(super) struct Outages {
     /// The Regions that have taken no writes since the start, each with its best service so far.
     impaired: SortedMap<RegionId, Service>,
-    /// The outage in the latest sample: the sample's time, what was out, and who caused that.
-    latest: Option<(Millis, Victim, Option<Blame>)>,
+    /// The latest sample, if it found an outage.
+    latest: Option<OutageSample>,
     /// The milliseconds of outage for each command that caused some.
     caused: Vec<(Blame, u64)>,
 }
 
 impl Outages {
     pub(super) fn at_start(cluster: &Cluster) -> Outages {
-        let impaired = impaired(cluster).map(|(region, service)| (region.id, service));
-        Outages { impaired: impaired.collect(), latest: None, caused: Vec::new() }
+        let regions = impaired(cluster).map(|(region, service)| (region.id, service));
+        Outages { impaired: regions.collect(), latest: None, caused: Vec::new() }
     }
 
     /// Takes a sample. `is_down` says whether some table is unwritable.
     pub(super) fn sample(&mut self, cluster: &Cluster, is_down: bool, commands: &Commands) {
-        let (now, before) = (cluster.now(), self.latest.take());
-        if let Some((at, _, Some(blame))) = &before {
-            match self.caused.iter_mut().find(|(known, _)| known.issued == blame.issued) {
+        let now = cluster.now();
+        let previous = self.latest.take();
+
+        // Charge the time since the previous sample to the command that was to blame then.
+        if let Some(OutageSample { at, blame: Some(culprit), .. }) = &previous {
+            match self.caused.iter_mut().find(|(known, _)| known.issued == culprit.issued) {
                 Some((_, ms)) => *ms += now.since(*at),
-                None => self.caused.push((*blame, now.since(*at))),
+                None => self.caused.push((*culprit, now.since(*at))),
             }
         }
+        // Once all tables are writable, the initial outage is over.
         if !is_down {
             self.impaired = SortedMap::new();
             return;
         }
-        let Some(victim) = self.victim(cluster) else { return };
-        let blame = match before {
-            Some((_, earlier, blame)) if earlier == victim => blame,
-            Some(_) | None => blame(cluster, &victim, commands),
+
+        let Some(part) = self.victim(cluster) else { return };
+        // An outage that continues keeps its cause.
+        let culprit = match previous {
+            Some(previous) if previous.part == part => previous.blame,
+            Some(_) | None => blame(cluster, &part, commands),
         };
-        self.latest = Some((now, victim, blame));
+        self.latest = Some(OutageSample { at: now, part, blame: culprit });
     }
 
-    /// The first part that serves worse than it has before. Also notes which Regions have improved.
+    /// PD if it gives no timestamps, or else the first Region that serves worse than it has at some
+    /// time during the exercise. Also updates `impaired` for the Regions that have improved.
     fn victim(&mut self, cluster: &Cluster) -> Option<Victim> {
-        let (mut victim, mut still_impaired) = (None, SortedMap::new());
+        let mut degraded = None;
+        let mut still_impaired = SortedMap::new();
         for (region, service) in impaired(cluster) {
+            // `None` for a Region that has taken writes during the exercise.
             let best = self.impaired.get(&region.id).copied();
             if let Some(best) = best {
                 still_impaired.insert(region.id, best.max(service));
             }
-            if victim.is_none() && best.is_none_or(|best| service < best) {
-                victim = Some(Victim::Region(region));
+            if degraded.is_none() && best.is_none_or(|best| service < best) {
+                degraded = Some(Victim::Region(region));
             }
         }
         self.impaired = still_impaired;
-        if cluster.pd().gives_timestamps() { victim } else { Some(Victim::Pd) }
+        if cluster.pd().gives_timestamps() { degraded } else { Some(Victim::Pd) }
     }
 
     /// The total time of the outages that the learner's commands caused.
@@ -104,7 +123,7 @@ impl Outages {
         self.caused.iter().map(|(_, ms)| ms).sum()
     }
 
-    /// The command with the most time of outage.
+    /// The command that has caused the most outage time.
     pub(super) fn longest(&self) -> Option<Blame> {
         let longest = self.caused.iter().max_by_key(|(_, ms)| *ms);
         longest.map(|(blame, _)| *blame).or(self.present())
@@ -112,10 +131,10 @@ impl Outages {
 
     /// The command that caused the outage in the latest sample.
     pub(super) fn present(&self) -> Option<Blame> {
-        self.latest.as_ref().and_then(|(_, _, blame)| *blame)
+        self.latest.as_ref()?.blame
     }
 
-    /// The command that keeps one table from taking writes. A sample follows only the first Region
+    /// The command that keeps `table` from taking writes. A sample tracks only the first Region
     /// that is out, which may be another table's.
     pub(super) fn present_in(
         &self,
@@ -123,20 +142,25 @@ impl Outages {
         table: TableId,
         commands: &Commands,
     ) -> Option<Blame> {
-        match &self.latest {
-            Some((_, Victim::Region(region), other)) if !has_rows(region, table) => {
-                let (own, _) = impaired(cluster).find(|(region, _)| has_rows(region, table))?;
-                let without_region = other.map(|it| Blame { disruption: None, ..it });
-                blame(cluster, &Victim::Region(own), commands).or(without_region)
-            }
-            Some(_) | None => self.present(),
+        let Some(OutageSample { part: Victim::Region(sampled), blame: sampled_blame, .. }) =
+            &self.latest
+        else {
+            return self.present();
+        };
+        if has_rows(sampled, table) {
+            return *sampled_blame;
         }
+
+        let (region, _) = impaired(cluster).find(|(region, _)| has_rows(region, table))?;
+        // Fall back to the sample's command, without the details about the other table's Region.
+        let fallback = sampled_blame.map(|culprit| Blame { disruption: None, ..culprit });
+        blame(cluster, &Victim::Region(region), commands).or(fallback)
     }
 }
 
-/// The Regions that take no writes, whatever PD knows of them.
+/// The Regions that take no writes, whatever PD knows of them, and whether they still serve reads.
 fn impaired(cluster: &Cluster) -> impl Iterator<Item = (Arc<Region>, Service)> {
-    let led = cluster.region_ids().filter_map(|id| {
+    let with_leader = cluster.region_ids().filter_map(|id| {
         let region = cluster.leader_of(id)?.region().clone();
         if cluster.able_leader(id).is_none() {
             Some((region, Service::Nothing))
@@ -146,33 +170,37 @@ fn impaired(cluster: &Cluster) -> impl Iterator<Item = (Arc<Region>, Service)> {
             None
         }
     });
-    cluster.leaderless().map(|region| (region, Service::Nothing)).chain(led)
+    cluster.leaderless().map(|region| (region, Service::Nothing)).chain(with_leader)
 }
 
-/// The command behind the latest event that can have interrupted the victim.
-fn blame(cluster: &Cluster, victim: &Victim, commands: &Commands) -> Option<Blame> {
+/// Finds the latest event that can have interrupted `part`, and the learner's command behind it.
+fn blame(cluster: &Cluster, part: &Victim, commands: &Commands) -> Option<Blame> {
     let events = cluster.events();
-    let (id, disruption) = commands.since(events).find_map(|(id, event)| match victim {
+    let (id, kind) = commands.since(events).find_map(|(id, event)| match part {
         Victim::Pd => (event.kind == E::PdLeaderLost).then_some((id, Disruption::Pd)),
         Victim::Region(region) => Some((id, disruption(cluster, region, event)?)),
     })?;
-    Some(Blame { issued: commands.behind(events, id)?, disruption: Some(disruption) })
+    Some(Blame { issued: commands.behind(events, id)?, disruption: Some(kind) })
 }
 
 /// How an event keeps a Region from serving now, if it does.
 #[expect(clippy::wildcard_enum_match_arm, reason = "a few events out of all")]
 fn disruption(cluster: &Cluster, region: &Region, event: &Event) -> Option<Disruption> {
     let voters = region.peers.iter().filter(|peer| peer.role != PeerRole::Learner);
-    let voters = Vec::from_iter(voters.map(|peer| peer.store));
-    let works = |id: &StoreId| {
+    let voters: Vec<StoreId> = voters.map(|peer| peer.store).collect();
+    let is_working = |id: &StoreId| {
         cluster.store(*id).is_some_and(|store| store.is_running()) && !cluster.is_paused(*id)
     };
+    // A store that is back, or a cut link, explains a missing leader only during the election.
     let is_recent = cluster.now().since(event.at) <= AFTERMATH_MS;
+
     match &event.kind {
         E::StoreStopped(store) | E::StorePaused(store) | E::StorePanicked { store, .. }
-            if voters.contains(store) && (is_recent || !works(store)) =>
+            if voters.contains(store) && (is_recent || !is_working(store)) =>
         {
-            if voters.len() < 2 * voters.iter().filter(|voter| works(voter)).count() {
+            let working_voters = voters.iter().filter(|voter| is_working(voter)).count();
+            let has_majority = 2 * working_voters > voters.len();
+            if has_majority {
                 Some(Disruption::Election(*store, region.id))
             } else {
                 Some(Disruption::Majority(*store, region.id))

@@ -1,7 +1,9 @@
-//! The judge's memory: the cluster at the start of the exercise, and samples since then.
+//! The judge's state during an exercise: each cluster as it was at the start, and the results of
+//! periodic samples. From these it derives the harms: damage that the exercise does not allow.
 //!
-//! Samples are taken at moments that follow from the record alone, as the clock leaves them. So
-//! the page, which advances by frames, and a replay come to the same verdict.
+//! The sampling times depend only on the run's recorded inputs, and a moment is sampled just before
+//! the clock leaves it. So the page, which advances by frames, and a replay reach the same verdict.
+//! The *story* is the scenario's non-optional steps, which lead up to the exercise.
 
 use commands::Condition;
 use sim::clients::RequestKind;
@@ -15,28 +17,27 @@ use super::outage::Outages;
 use crate::file::{Ban, Check, Exercise};
 use crate::run::{Origin, Run, holds, met};
 
-/// Samples are a second apart for a minute after a command, and then this part of the time since.
-/// A month of waiting so costs fewer than a thousand samples.
+/// The sampling interval is the time since the last activity divided by this, but at least a
+/// second. A month of waiting thus costs fewer than a thousand samples.
 const SAMPLES_PER_QUIET_TIME: u64 = 60;
 
-/// An exercise that has begun.
+/// The judge's state for an exercise that has begun.
 pub(in crate::run) struct Watch {
-    /// The place in [`Run::issued`] of the first request after the start.
+    /// The index in [`Run::issued`] of the first request after the start.
     pub(super) first: usize,
-    /// The moment of the next sample.
     pub(in crate::run) next: Millis,
     /// The latest moment at which a command was given or TiUP was at work.
     active_at: Millis,
+    /// By cluster index.
     pub(super) worlds: Vec<Seen>,
 }
 
-/// The observations in one world.
+/// The judge's observations of one cluster.
 pub(super) struct Seen {
-    /// The start of the exercise.
     pub(super) since: Millis,
     /// Whether the goals were met at the start.
     pub(super) was_met: bool,
-    /// The first of the latest samples in which the goals were met.
+    /// Since when every sample has found the goals met; `None` if the latest has not.
     pub(super) met_since: Option<Millis>,
     /// Whether the goals were reached within the time limit, and then held.
     is_on_time: bool,
@@ -44,20 +45,20 @@ pub(super) struct Seen {
     running: Vec<StoreId>,
     lost_before: u64,
     failed_before: u64,
-    /// For each ban of the exercise, the first sample that has shown its state.
+    /// For each ban of the exercise, whether a sample has found its `never` state.
     pub(super) broken: Vec<Option<Breach>>,
     pub(super) commands: Commands,
     pub(super) outages: Outages,
     /// The downtime up to the latest sample.
     downtime_ms: u64,
-    /// The latest sample, if a table was unwritable in it.
+    /// The time of the latest sample, if a table was unwritable in it.
     down_at: Option<Millis>,
 }
 
-/// A state that the exercise rules out was seen.
+/// The first sighting of a state that a `never` rule forbids.
 #[derive(Clone, Copy)]
 pub(super) struct Breach {
-    /// The place in [`Run::issued`] of the command behind the last event before it.
+    /// The index in [`Run::issued`] of the learner's command behind the latest event before it.
     pub(super) command: Option<usize>,
 }
 
@@ -65,64 +66,90 @@ struct TableAtStart {
     id: TableId,
     name: String,
     was_writable: bool,
+    /// Whether clients were sending writes to it.
     was_written: bool,
 }
 
 impl Run {
-    /// Begins to watch the exercise if the steps before it are done.
+    /// Starts the judge if the steps before the exercise are done.
     pub(in crate::run) fn watch_if_begun(&mut self) {
         if self.exercise_start().is_some() {
             self.begin_watch();
         }
     }
 
-    /// Prepares for a command that is about to be carried out.
+    /// Tells the judge that a command is about to be applied, so that it can blame harms on it.
     pub(in crate::run) fn watch_command(&mut self, origin: Origin) {
-        // The last wait of the story changes nothing, so a reader may already act during it.
+        // The last wait of the story changes nothing, so the learner may already act during it.
         if self.watch.is_none() && origin == Origin::Console && self.is_in_last_wait() {
             self.begin_watch();
         }
         let now = self.now();
-        let is_own = origin.step().is_none_or(|step| self.scenario.steps[step].optional);
-        if let Some(watch) = &mut self.watch {
-            (watch.active_at, watch.next) = (now, now);
-            for (seen, world) in watch.worlds.iter_mut().zip(&self.worlds) {
-                seen.commands.note(world.cluster.events(), is_own.then_some(self.issued.len()));
-            }
+        let Some(judge) = &mut self.watch else { return };
+
+        // Sample this moment, and return to the shortest sampling interval.
+        judge.active_at = now;
+        judge.next = now;
+
+        let is_learners = origin.step().is_none_or(|step| self.scenario.steps[step].optional);
+        let request_index = is_learners.then_some(self.issued.len());
+        for (observed, simulated) in judge.worlds.iter_mut().zip(&self.worlds) {
+            observed.commands.note(simulated.cluster.events(), request_index);
         }
     }
 
+    /// Whether the active wait is the last line before the exercise.
     fn is_in_last_wait(&self) -> bool {
+        let Some(wait) = &self.waiting else { return false };
+        let Origin::Step { line: wait_line, .. } = self.issued[wait.issued].origin else {
+            return false;
+        };
         let story = &self.scenario.steps[..self.scenario.exercise_step()];
         let lines = story.iter().filter(|step| !step.optional).flat_map(|step| &step.lines);
-        let waits = self.waiting.as_ref().map(|waiting| self.issued[waiting.issued].origin);
-        let last = lines.last().map(|line| line.number);
-        matches!(waits, Some(Origin::Step { line, .. }) if Some(line) == last)
+        lines.last().is_some_and(|last| last.number == wait_line)
     }
 
+    /// Starts the judge, unless it has started or the scenario has no exercise.
     fn begin_watch(&mut self) {
-        let (None, Some(exercise)) = (&self.watch, &self.scenario.exercise) else { return };
-        let worlds = self.worlds.iter().map(|world| Seen::at_start(exercise, &world.cluster));
-        let (first, now) = (self.issued.len(), self.now());
-        self.watch = Some(Watch { first, next: now, active_at: now, worlds: worlds.collect() });
+        if self.watch.is_some() {
+            return;
+        }
+        let Some(exercise) = &self.scenario.exercise else { return };
+
+        let now = self.now();
+        let observations =
+            self.worlds.iter().map(|simulated| Seen::at_start(exercise, &simulated.cluster));
+        self.watch = Some(Watch {
+            first: self.issued.len(),
+            next: now,
+            active_at: now,
+            worlds: observations.collect(),
+        });
     }
 
-    /// Takes the sample that is due. The clock is about to leave the present moment.
+    /// Samples all clusters if a sample is due. Call it just before the clock advances.
     pub(in crate::run) fn sample(&mut self) {
         let now = self.now();
-        let watch = self.watch.as_mut().filter(|watch| watch.next <= now);
-        let (Some(watch), Some(exercise)) = (watch, &self.scenario.exercise) else { return };
-        for (seen, world) in watch.worlds.iter_mut().zip(&self.worlds) {
-            seen.sample(exercise, &world.cluster);
+        let Some(judge) = &mut self.watch else { return };
+        let Some(exercise) = &self.scenario.exercise else { return };
+        if now < judge.next {
+            return;
         }
+        for (observed, simulated) in judge.worlds.iter_mut().zip(&self.worlds) {
+            observed.sample(exercise, &simulated.cluster);
+        }
+
+        // Sample less often the longer nothing has been done.
         if self.worlds[0].cluster.tiup().is_busy() {
-            watch.active_at = now;
+            judge.active_at = now;
         }
-        watch.next = now.after(SECOND.max(now.since(watch.active_at) / SAMPLES_PER_QUIET_TIME));
+        let quiet_ms = now.since(judge.active_at);
+        judge.next = now.after(SECOND.max(quiet_ms / SAMPLES_PER_QUIET_TIME));
     }
 }
 
 impl Seen {
+    /// Records the cluster's state at the start of the exercise, as the baseline for harms.
     fn at_start(exercise: &Exercise, cluster: &Cluster) -> Seen {
         let tables = cluster.tidb().tables().map(|table| TableAtStart {
             id: table.id,
@@ -148,80 +175,113 @@ impl Seen {
         }
     }
 
+    /// Updates the downtime, the outages, the broken `never` rules and the state of the goals.
     fn sample(&mut self, exercise: &Exercise, cluster: &Cluster) {
         let now = cluster.now();
         self.downtime_ms = self.downtime_ms(now);
         let is_down = self.kept_tables(cluster).any(|table| !is_writable(cluster, &table.name));
         self.down_at = is_down.then_some(now);
         self.outages.sample(cluster, is_down, &self.commands);
+
         for (breach, (ban, _)) in self.broken.iter_mut().zip(&exercise.rules.bans) {
             if breach.is_none() && matches!(ban, Ban::State(state) if is_so(state, cluster)) {
                 let command = self.commands.behind_latest(cluster.events(), |_| true);
                 *breach = Some(Breach { command });
             }
         }
+
         // TiUP's next steps are commands that have not taken effect yet.
         let is_met = !cluster.tiup().is_busy()
             && exercise.goals.iter().all(|goal| is_so(goal, cluster))
             && self.present_harms(exercise, cluster).is_empty();
-        self.is_on_time |= self.met_since.is_some_and(|since| {
-            exercise.hold_ms() <= now.since(since) && !self.is_late(exercise, now)
-        });
+        let has_held = self.met_since.is_some_and(|since| now.since(since) >= exercise.hold_ms());
+        if has_held && !self.is_late(exercise, now) {
+            self.is_on_time = true;
+        }
         self.met_since = is_met.then(|| self.met_since.unwrap_or(now));
     }
 
+    /// The total time up to `now` in which some table was unwritable.
     pub(super) fn downtime_ms(&self, now: Millis) -> u64 {
         self.downtime_ms + self.down_at.map_or(0, |at| now.since(at))
     }
 
-    /// Whether the outage with which the exercise began has by itself lasted longer than `most`.
-    pub(super) fn is_slow(&self, most: u64, now: Millis) -> bool {
+    /// Whether the outage with which the exercise began has by itself lasted longer than `max_ms`.
+    pub(super) fn is_slow(&self, max_ms: u64, now: Millis) -> bool {
         let was_down = self.tables.iter().any(|table| !table.was_writable);
-        was_down && most + self.outages.total_ms() < self.downtime_ms(now)
+        was_down && self.downtime_ms(now) > max_ms + self.outages.total_ms()
     }
 
     pub(super) fn lost_writes(&self, cluster: &Cluster) -> u64 {
         cluster.client_stats().lost().saturating_sub(self.lost_before)
     }
 
+    /// Whether reaching the goals has taken longer than the `within` rule allows.
     fn is_late(&self, exercise: &Exercise, now: Millis) -> bool {
-        let taken = self.met_since.unwrap_or(now).since(self.since);
-        !self.is_on_time && exercise.rules.within_ms.is_some_and(|within| within < taken)
+        let taken_ms = self.met_since.unwrap_or(now).since(self.since);
+        !self.is_on_time && exercise.rules.within_ms.is_some_and(|max_ms| taken_ms > max_ms)
     }
 
     /// The harms that cannot be undone, except for forbidden commands.
     pub(super) fn final_harms(&self, exercise: &Exercise, cluster: &Cluster) -> Vec<Harm> {
-        let (rules, now) = (&exercise.rules, cluster.now());
-        let dropped = self
-            .tables
-            .iter()
-            .filter(|table| !table.exists(cluster) && !rules.dropped.contains(&table.name));
-        let mut harms: Vec<Harm> = dropped.map(|it| Harm::DroppedTable(it.name.clone())).collect();
-        if rules.lost_writes < self.lost_writes(cluster) {
+        let rules = &exercise.rules;
+        let now = cluster.now();
+        let mut harms = Vec::new();
+
+        for table in &self.tables {
+            if !table.exists(cluster) && !rules.dropped.contains(&table.name) {
+                harms.push(Harm::DroppedTable(table.name.clone()));
+            }
+        }
+        if self.lost_writes(cluster) > rules.lost_writes {
             harms.push(Harm::LostWrites);
         }
-        let broken = rules.bans.iter().zip(&self.broken).filter(|(_, breach)| breach.is_some());
-        harms.extend(broken.map(|((ban, reason), _)| Harm::Banned(ban.clone(), reason.clone())));
+        for ((ban, reason), breach) in rules.bans.iter().zip(&self.broken) {
+            if breach.is_some() {
+                harms.push(Harm::Banned(ban.clone(), reason.clone()));
+            }
+        }
+
+        // The remaining limits apply only if the exercise sets them.
         let failed = cluster.client_stats().given_up(RequestKind::Write) - self.failed_before;
-        harms.extend(rules.failures.filter(|most| *most < failed).map(Harm::Failures));
-        let downtime = rules.downtime_ms.filter(|most| *most < self.downtime_ms(now));
-        harms.extend(downtime.map(Harm::Downtime));
-        let outage = rules.outage_ms.filter(|most| *most < self.outages.total_ms());
-        harms.extend(outage.map(Harm::Outage));
-        harms.extend(rules.within_ms.filter(|_| self.is_late(exercise, now)).map(Harm::Late));
+        if let Some(max) = rules.failures
+            && failed > max
+        {
+            harms.push(Harm::Failures(max));
+        }
+        if let Some(max_ms) = rules.downtime_ms
+            && self.downtime_ms(now) > max_ms
+        {
+            harms.push(Harm::Downtime(max_ms));
+        }
+        if let Some(max_ms) = rules.outage_ms
+            && self.outages.total_ms() > max_ms
+        {
+            harms.push(Harm::Outage(max_ms));
+        }
+        if let Some(max_ms) = rules.within_ms
+            && self.is_late(exercise, now)
+        {
+            harms.push(Harm::Late(max_ms));
+        }
         harms
     }
 
     /// The harms that the learner can still undo.
     pub(super) fn present_harms(&self, exercise: &Exercise, cluster: &Cluster) -> Vec<Harm> {
         let stopped = self.running.iter().copied().filter(|id| {
-            let runs = cluster.store(*id).is_some_and(|store| store.is_running());
-            !runs && !is_removed(cluster, *id) && !exercise.allows_stopped(*id)
+            let is_running = cluster.store(*id).is_some_and(|store| store.is_running());
+            !is_running && !is_removed(cluster, *id) && !exercise.allows_stopped(*id)
         });
         let mut harms: Vec<Harm> = stopped.map(Harm::StoppedStore).collect();
-        if self.kept_tables(cluster).any(|it| it.was_written && !is_written(cluster, it.id)) {
+
+        if self
+            .kept_tables(cluster)
+            .any(|table| table.was_written && !is_written(cluster, table.id))
+        {
             harms.push(Harm::StoppedWrites);
         }
+
         let unwritable = self.kept_tables(cluster).filter(|table| {
             table.was_writable
                 && !exercise.decides_writability(&table.name)
@@ -231,12 +291,14 @@ impl Seen {
         harms
     }
 
+    /// The initial tables that have not been dropped.
     fn kept_tables(&self, cluster: &Cluster) -> impl Iterator<Item = &TableAtStart> {
         self.tables.iter().filter(|table| table.exists(cluster))
     }
 }
 
 impl TableAtStart {
+    /// Compares the ID too, because a dropped table can be recreated under the same name.
     fn exists(&self, cluster: &Cluster) -> bool {
         cluster.tidb().table(&self.name).is_some_and(|table| table.id == self.id)
     }
@@ -245,12 +307,12 @@ impl TableAtStart {
 impl Exercise {
     /// Whether a rule allows that this store is stopped, or a goal demands it.
     fn allows_stopped(&self, store: StoreId) -> bool {
-        let demands = |goal: &Check| match (&goal.condition, goal.holds) {
+        let demands_stop = |goal: &Check| match (&goal.condition, goal.holds) {
             (Condition::Disconnected(stores) | Condition::Down(stores), true)
             | (Condition::Running(stores), false) => stores.contains(&store),
             _ => false,
         };
-        self.rules.stopped.contains(&store) || self.goals.iter().any(demands)
+        self.rules.stopped.contains(&store) || self.goals.iter().any(demands_stop)
     }
 
     /// Whether a rule or a goal says if this table has to be writable.
@@ -273,10 +335,10 @@ fn is_writable(cluster: &Cluster, table: &str) -> bool {
 
 fn is_written(cluster: &Cluster, table: TableId) -> bool {
     let mut rates = cluster.clients().rates();
-    rates.any(|(kind, of, rate)| kind == RequestKind::Write && of == table && 0 < rate)
+    rates.any(|(kind, id, rate)| kind == RequestKind::Write && id == table && rate > 0)
 }
 
-/// A store that has left the cluster is meant to be stopped.
+/// Whether the store has left the cluster, so that stopping it is no harm.
 fn is_removed(cluster: &Cluster, store: StoreId) -> bool {
     cluster.pd().stores().get(&store).is_none_or(|record| record.state == StoreState::Tombstone)
 }

@@ -1,5 +1,5 @@
-//! The events of a run in order, and the latest about each subject: what later events name as
-//! their cause.
+//! The events of a run in order. The log also remembers the latest event about each subject (a
+//! store's process, a region's leader, …), so that later events can name it as their cause.
 
 use crate::base::sorted::SortedMap;
 use std::sync::Arc;
@@ -8,17 +8,19 @@ use crate::base::ids::{EventId, Millis, PeerId, RegionId, StoreId, TableId};
 use crate::base::limits::{EVENT_BYTES, REPEATED_EVENT_BYTES};
 use crate::proto::event::{Event, EventKind};
 
-/// What an event is about, for those events that later ones name as their cause.
+/// The topic of an event that later events may name as their cause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Subject {
+    /// A store's process and disk.
     Process(StoreId),
+    /// PD's record of a store.
     Record(StoreId),
     /// One member of a region.
     Peer(RegionId, PeerId),
     Leader(RegionId),
     /// A region's members and range.
     Members(RegionId),
-    /// What PD cannot repair of a region.
+    /// Whether PD's repair of a region is blocked.
     Repair(RegionId),
     Table(TableId),
     PdLeader,
@@ -26,7 +28,7 @@ pub enum Subject {
 }
 
 impl EventKind {
-    /// What the event is about, if later events may follow from it.
+    /// The event's subject; `None` if no later event looks it up as a cause.
     fn subject(&self) -> Option<Subject> {
         use EventKind as E;
         match self {
@@ -110,7 +112,7 @@ impl EventKind {
 }
 
 impl EventKind {
-    /// The connection, by its two stores and its number, that could not be made.
+    /// For a failed address lookup or connect, the connection: (store, target, connection index).
     fn failed_connection(&self) -> Option<(StoreId, StoreId, u8)> {
         if let EventKind::ResolveFailed { store, target, conn, .. } = self {
             return Some((*store, *target, *conn));
@@ -127,13 +129,13 @@ impl EventKind {
 pub struct EventLog {
     events: Vec<Event>,
     latest: SortedMap<Subject, EventId>,
-    /// The last failure of each connection, as an index: the next one is likely to be equal.
+    /// The index in `events` of each connection's last failure. The next one is likely to be equal.
     failures: SortedMap<(StoreId, StoreId, u8), usize>,
     bytes: u64,
 }
 
 impl EventLog {
-    /// Records what happened at `at` because of `causes`, and returns its id.
+    /// Appends an event with its time and causes, and returns its ID.
     pub(crate) fn emit(
         &mut self,
         at: Millis,
@@ -146,6 +148,9 @@ impl EventLog {
         if let Some(subject) = kind.subject() {
             self.latest.insert(subject, id);
         }
+
+        // A failing connection repeats its event for as long as the run lasts, so equal failures
+        // share their content.
         let connection = kind.failed_connection();
         let mut event = Event::new(at, kind, causes);
         if let Some(connection) = connection
@@ -169,7 +174,7 @@ impl EventLog {
         &self.events
     }
 
-    /// The latest event about `subject`: what one says when asked why it is as it is.
+    /// The latest event about `subject`, which explains its current state.
     pub(crate) fn latest(&self, subject: Subject) -> Option<EventId> {
         self.latest.get(&subject).copied()
     }

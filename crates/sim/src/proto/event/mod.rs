@@ -1,8 +1,8 @@
-//! What has happened, and why. Events are output only: nothing is rebuilt from them.
+//! The events of a run and their causes. Events are output only: no state is rebuilt from them.
 //!
-//! Every event names the events it follows from. A cause is recorded where the event is emitted,
-//! by the code that knows it; none is guessed afterwards. So the events of a run form a graph,
-//! whose walk is the page's *Why?*.
+//! Every event lists the events that caused it. A cause is recorded by the code that emits the
+//! event; none is guessed afterwards. So the events of a run form a graph, which the page's *Why?*
+//! walks. [`EventKind`] lists all events, and [`EventLog`] stores them.
 
 use std::ops::Deref;
 use std::sync::Arc;
@@ -28,20 +28,20 @@ pub use log_file::LogFile;
 pub use recovery::{ForceLeaderRefusal, RecoveryStage, StageOutput, VoteFault};
 pub use repairs::{BlockedReason, OperatorEnd, OperatorName};
 
-/// Something that has happened; final. Of events that repeat, such as a failed address lookup every
-/// five seconds, only the time is kept for each: they share their content.
+/// An immutable record of something that happened. Repeated events, such as a failed address lookup
+/// every five seconds, share their content and differ only in their time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Event {
     pub at: Millis,
     content: Arc<Content>,
 }
 
-/// What an event is, but for its time.
+/// An event without its time.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Content {
     pub kind: EventKind,
-    /// The events it follows from, nearest first. Empty for what needs no reason: a person's
-    /// command, or the start of the run.
+    /// The events that caused it, nearest first. Empty for a user's command and for the start of
+    /// the run.
     pub causes: Vec<EventId>,
 }
 
@@ -50,7 +50,7 @@ impl Event {
         Event { at, content: Arc::new(Content { kind, causes }) }
     }
 
-    /// Keeps the content once if it is that of an earlier event.
+    /// Shares the content of `earlier` if it is equal, to save memory.
     fn share(&mut self, earlier: &Event) {
         if self.content == earlier.content {
             self.content = Arc::clone(&earlier.content);
@@ -68,9 +68,9 @@ impl Deref for Event {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum EventKind {
-    /// A person's command was accepted.
+    /// A user's command was accepted.
     Commanded(Command),
-    /// A command of TiUP that had to wait has ended.
+    /// A long-running command of TiUP has ended.
     TiupEnded {
         /// The subcommand.
         action: &'static str,
@@ -83,25 +83,25 @@ pub enum EventKind {
     StoreWaitsForPd(StoreId),
     /// A store's process ended before it served, mostly because PD refused it.
     StoreStartFailed { store: StoreId, error: Box<Refusal> },
-    /// PD has refused the heartbeat of a store that runs on, which logs that each time.
+    /// PD refused a store's heartbeat. The store keeps running, and logs each refusal.
     StoreHeartbeatRefused {
         store: StoreId,
-        /// Whether it is a Tombstone. Otherwise PD has no record of it.
+        /// Whether the store is a Tombstone. Otherwise PD has no record of it.
         is_tombstone: bool,
     },
     /// A store's process ended; its memory is gone.
     StoreStopped(StoreId),
-    /// A store's process panicked on a log that cannot be right, as TiKV does: a leader contradicts
-    /// what this peer knows to be committed.
+    /// A store's process panicked, as TiKV does, because a leader contradicts entries that the
+    /// store's peer knows to be committed.
     StorePanicked {
         store: StoreId,
-        /// The region whose log contradicts.
+        /// The region with the conflicting log.
         region: RegionId,
         message: String,
     },
     /// A store's process stalls.
     StorePaused(StoreId),
-    /// A stalled process goes on.
+    /// A stalled process continues.
     StoreResumed(StoreId),
     /// A stopped store's disk is gone.
     DiskLost(StoreId),
@@ -116,28 +116,28 @@ pub enum EventKind {
         region: RegionId,
         peer: PeerId,
         store: StoreId,
-        /// The term it is in afterwards.
+        /// The peer's term afterwards.
         term: u64,
     },
     /// A region's leader applied a change of membership.
     MembershipChanged {
         /// The region afterwards.
         region: Arc<Region>,
-        /// What was changed; empty when a joint configuration was left.
+        /// The applied changes; empty when a joint configuration was left.
         changes: Vec<PeerChange>,
         /// The region before.
         before: Arc<Region>,
     },
     /// A region's leader applied a split.
     RegionSplit {
-        /// What is left of the region, its last range.
+        /// The original region, which keeps the last of the ranges.
         region: Arc<Region>,
         /// The regions that were split off, by range.
         new: Vec<Arc<Region>>,
         /// The leader's store.
         store: StoreId,
     },
-    /// A region's leader applied a PrepareMerge: the region takes nothing any more.
+    /// A region's leader applied a PrepareMerge: the region accepts no more writes.
     MergePrepared {
         /// The source, as it is from now on.
         region: Arc<Region>,
@@ -145,7 +145,7 @@ pub enum EventKind {
         /// The leader's store.
         store: StoreId,
     },
-    /// A region's leader applied a CommitMerge: another region is part of it.
+    /// A region's leader applied a CommitMerge: the region has absorbed `source`.
     RegionsMerged {
         /// The target, afterwards.
         region: Arc<Region>,
@@ -153,7 +153,7 @@ pub enum EventKind {
         /// The leader's store.
         store: StoreId,
     },
-    /// A region's leader applied a RollbackMerge: the region goes on as before.
+    /// A region's leader applied a RollbackMerge: the merge is cancelled.
     MergeRolledBack {
         /// The source, as it is from now on.
         region: Arc<Region>,
@@ -173,7 +173,7 @@ pub enum EventKind {
         region: RegionId,
         /// The leader's store.
         store: StoreId,
-        /// The store that needs it.
+        /// The store that needs the snapshot.
         to: StoreId,
     },
     /// A peer received its region's data as a snapshot.
@@ -209,28 +209,30 @@ pub enum EventKind {
         store: StoreId,
         target: StoreId,
         address: String,
-        /// Whether it came from the cache, without a question to PD.
+        /// Whether the address came from the store's cache instead of PD.
         cached: bool,
     },
-    /// A question to PD failed in gRPC; it is asked again, and others wait. TiKV: `sync_request`.
+    /// A request to PD failed in gRPC. It is retried, and other requests wait.
+    /// TiKV: `sync_request`.
     PdRequestFailed {
         store: StoreId,
         target: StoreId,
         error: GetStoreError,
-        /// Which try of ten.
+        /// The number of the attempt, out of ten.
         attempt: u64,
     },
     /// A store asked PD for another's address and got none.
     ResolveFailed {
         store: StoreId,
         target: StoreId,
-        /// On which of the connections between the two, from 0.
+        /// The index of the connection between the two stores, from 0.
         conn: u8,
         /// PD's answer.
         error: GetStoreError,
-        /// What the raft client made of it.
+        /// The raft client's reaction.
         verdict: ResolveVerdict,
-        /// 1 for the first try in a row on this connection, 2 for each later one: these are equal.
+        /// 1 for the first failure in a row on this connection, and 2 for every later one, so that
+        /// the later events are equal and share their content.
         attempt: u64,
     },
     /// A connection was made and Raft messages flow.
@@ -241,27 +243,27 @@ pub enum EventKind {
     ConnectionAborted { store: StoreId, target: StoreId, address: String },
     /// A store informed its peers that another store cannot be reached.
     UnreachableBroadcast {
-        /// Whose peers were informed.
+        /// The store whose peers were informed.
         store: StoreId,
         unreachable: StoreId,
     },
 
-    /// The name PD shows for a store changed.
+    /// A store's status in PD changed.
     StoreStatusChanged { store: StoreId, from: StoreStatus, to: StoreStatus },
     /// PD has no leader any more.
     PdLeaderLost,
-    /// PD has a leader again, which knows what is on disk and has heard nothing yet.
+    /// PD has a leader again. It has the state on disk, and has received no heartbeat yet.
     PdLeaderElected,
-    /// PD came back without a store's record, whatever it said.
+    /// PD came back without its record of a store, whatever the store's state was.
     StoreForgotten(StoreId),
     /// PD registered a store.
     StoreRegistered(StoreId),
-    /// PD counts a new store in: it has taken its share of regions.
+    /// PD counts a new store as Serving: it has taken its share of regions.
     StoreServing(StoreId),
     /// A TiKV store has found its disk full, or no longer full.
     DiskUsageChanged {
         store: StoreId,
-        /// What it had found before.
+        /// The previous usage level.
         from: DiskUsage,
         space: DiskSpace,
     },
@@ -271,9 +273,9 @@ pub enum EventKind {
     TombstoneKept(StoreId),
     /// A store that had lost its disk started as a new one, at the same address.
     StoreReplaced {
-        /// The id that is gone with the disk.
+        /// The old ID, which is gone with the disk.
         store: StoreId,
-        /// The id PD gave.
+        /// The new ID from PD.
         by: StoreId,
     },
     /// A tombstone's record was erased: PD no longer knows the id.
@@ -281,13 +283,13 @@ pub enum EventKind {
     /// DR Auto-Sync entered a state. PD: `drSwitchTo…`.
     DrStateSwitched {
         state: DrState,
-        /// The stores that may be talked to; empty for all.
+        /// The stores that may be sent Raft messages; empty means all.
         available: Vec<StoreId>,
     },
-    /// A store learnt of that, and sends to the available stores only.
+    /// A store learnt the new state of DR Auto-Sync, and sends to the available stores only.
     ReplicationUpdated {
         store: StoreId,
-        /// The state; `None` in mode majority.
+        /// The state; `None` in majority mode.
         state: Option<DrState>,
         /// The stores that it sends to; empty for all.
         available: Vec<StoreId>,
@@ -296,12 +298,12 @@ pub enum EventKind {
     MaxReplicasSet(u64),
     /// PD forgot every region; the cache fills again from region heartbeats.
     RegionCacheReset,
-    /// PD takes a region's heartbeats for stale, since it has read another region from its storage
-    /// that has some of the keys, and a newer version. Emitted once for each such region.
+    /// PD rejects a region's heartbeats as stale, because it has loaded an overlapping region with
+    /// a newer version from its storage. Emitted once for each such region.
     HeartbeatRefused {
         /// The region that reports.
         region: RegionId,
-        /// The one that is in its way.
+        /// The region that blocks the heartbeats.
         by: RegionId,
     },
     /// PD saw a new leader for a region.
@@ -311,7 +313,7 @@ pub enum EventKind {
         from: Option<StoreId>,
         leader: Peer,
     },
-    /// PD saw a member go down, that is, unheard of by its leader for ten minutes.
+    /// PD saw a member go down: its leader has not heard from it for ten minutes.
     PeerDown { region: RegionId, peer: Peer },
     /// PD created an operator for a region.
     OperatorCreated {
@@ -328,10 +330,10 @@ pub enum EventKind {
         name: OperatorName,
         status: OperatorEnd,
     },
-    /// PD sees that a region does not fit its rules and finds nothing it may do about it. Emitted
+    /// A region does not fit its placement rules, and PD has no permitted way to repair it. Emitted
     /// once for each reason, not at each check.
     RepairBlocked { region: RegionId, peer: Peer, why: BlockedReason },
-    /// What blocked the repair of a region is no longer so.
+    /// The repair of a region is no longer blocked.
     RepairUnblocked(RegionId),
 
     /// Unsafe recovery entered a stage.
@@ -339,19 +341,19 @@ pub enum EventKind {
         stage: RecoveryStage,
         /// The round whose reports it waits for.
         step: u64,
-        /// What PD tells of it; nothing where a new leader of PD knows of no recovery.
+        /// PD's output for the stage; `None` if a new leader of PD knows of no recovery.
         output: Option<Arc<StageOutput>>,
     },
     /// PD sent a store its plan for the stage.
     PlanSent {
         store: StoreId,
-        /// Of which round.
+        /// The round of the plan.
         step: u64,
     },
     /// A store's report for the current round arrived at PD.
     StoreReported {
         store: StoreId,
-        /// For which round.
+        /// The round of the report.
         step: u64,
     },
     /// A peer did not become force leader.
@@ -362,7 +364,7 @@ pub enum EventKind {
         peer: PeerId,
         store: StoreId,
         term: u64,
-        /// A store with a voter that was declared failed and runs: then two leaders may exist.
+        /// A voter's store that was declared failed but is running: two leaders may exist then.
         failed_store_runs: Option<StoreId>,
     },
     /// A force leader became an ordinary peer again.
@@ -379,11 +381,11 @@ pub enum EventKind {
 
     /// A change of a table's TiFlash replicas was put off until the table's health check passes.
     ReplicaChangeHeld { table: TableId, count: u64, issues: Vec<HealthIssue> },
-    /// TiDB made a table.
+    /// TiDB created a table.
     TableCreated { table: TableId, name: String },
-    /// TiDB forgot a table. Its keys are still there, and so is its TiFlash rule.
+    /// TiDB dropped a table. Its keys and its TiFlash rule stay until garbage collection.
     TableDropped { table: TableId, name: String },
-    /// TiDB had a table's regions split: so many are to come, if PD gives ids for them.
+    /// TiDB requested splits of a table's regions. They take place if PD gives IDs for them.
     TableSplit {
         table: TableId,
         /// How many regions are split off.
@@ -400,12 +402,12 @@ pub enum EventKind {
     ReplicaRuleSet { table: TableId, count: u64 },
     /// TiDB set a table's AVAILABLE to 1.
     TableAvailable(TableId),
-    /// TiDB looked and found replicas missing. Emitted when what is missing has changed.
+    /// TiDB's poll found TiFlash replicas missing. Emitted only when the finding has changed.
     TableNotReady {
         table: TableId,
         /// Whether AVAILABLE is 1 already: it stays so, and queries are answered.
         available: bool,
-        /// Replicas found in 1/10000 of those wanted.
+        /// The replicas found, in basis points (1/10000) of those wanted.
         progress_bp: u64,
         /// The regions short of a replica.
         missing: Vec<RegionId>,
@@ -414,6 +416,7 @@ pub enum EventKind {
     InvariantBroken(Broken),
 }
 
+/// Why a peer was destroyed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum DestroyReason {
     /// It applied its own removal.
@@ -426,7 +429,7 @@ pub enum DestroyReason {
     Merged,
 }
 
-/// What a raft client made of a failed resolve.
+/// A raft client's reaction to a failed address lookup.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ResolveVerdict {
     /// It will ask again after a pause, and logged an error.

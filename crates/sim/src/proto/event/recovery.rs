@@ -1,18 +1,19 @@
-//! The stages of unsafe recovery, what PD tells of them, and why a peer takes no part in them.
+//! The stages of unsafe recovery, PD's output for each, and why a peer may refuse to become force
+//! leader.
 
 use crate::base::ids::{Millis, PeerId, StoreId};
 use crate::base::sorted::SortedMap;
 
-/// What PD logs of a stage, and `unsafe remove-failed-stores show` prints. PD: `StageOutput`;
-/// fields that are empty are left out of its JSON.
+/// PD's output for a stage, as logged and as printed by `unsafe remove-failed-stores show`.
+/// PD: `StageOutput`; empty fields are left out of its JSON.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StageOutput {
     pub info: String,
-    /// When. PD prints local time, `2025-05-06 10:00:00.000`. Absent while nothing ran.
+    /// `None` if no recovery has run. PD prints local time, `2025-05-06 10:00:00.000`.
     pub time: Option<Millis>,
-    /// What each store has to do; PD's keys are `store 5`.
+    /// The tasks of each store; PD's keys look like `store 5`.
     pub actions: SortedMap<StoreId, Vec<String>>,
-    /// More, line by line.
+    /// Further lines of explanation.
     pub details: Vec<String>,
 }
 
@@ -70,6 +71,7 @@ impl RecoveryStage {
         }
     }
 
+    /// Whether the stage's plans force leaders, or destroy, demote or create peers.
     pub fn changes_peers(self) -> bool {
         match self {
             RecoveryStage::Idle
@@ -85,6 +87,7 @@ impl RecoveryStage {
         }
     }
 
+    /// Whether a recovery has started and not yet ended.
     pub fn is_running(self) -> bool {
         match self {
             RecoveryStage::Idle | RecoveryStage::Finished | RecoveryStage::Failed => false,
@@ -102,27 +105,27 @@ impl RecoveryStage {
 /// Why a peer refused to become force leader. TiKV: `fsm/peer.rs:on_enter_pre_force_leader`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ForceLeaderRefusal {
-    /// It knows no members yet.
+    /// The peer knows no members yet.
     NotInitialized,
     AlreadyLeader,
-    /// It hears from a leader whose lease may still hold.
+    /// The peer hears from a leader whose lease may still hold.
     LeaderLease,
     /// The voters that are alive still form a quorum.
     HasQuorum,
-    /// It may not vote for itself.
+    /// The peer may not vote for itself.
     CannotCampaign,
     /// A vote was refused, or came from a peer that should be dead.
     VoteFailed {
-        /// The voters that are alive, and have to vote for it.
+        /// The live voters, all of which have to grant their vote.
         alive: Vec<PeerId>,
         why: VoteFault,
     },
 }
 
-/// What was wrong with the votes for a force leader. TiKV: `fsm/peer.rs:check_force_leader`.
+/// Why the election of a force leader failed. TiKV: `fsm/peer.rs:check_force_leader`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum VoteFault {
-    /// It is a follower again, since it heard of a higher term.
+    /// The peer is a follower again, because it saw a higher term.
     NotCandidate,
     /// This voter has a newer log, or has voted for another.
     Rejected(PeerId),

@@ -1,6 +1,7 @@
-//! What PD does about regions, and why it leaves some as they are.
+//! The names and outcomes of PD's operators, and the reasons for which PD cannot repair a region.
 
-/// PD's description of an operator.
+/// PD's description of an operator. Each variant says what makes PD create the operator. A "fitted"
+/// peer is one that a placement rule accounts for; an "orphan" is one that no rule does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum OperatorName {
     /// A rule has fewer peers than its count.
@@ -19,7 +20,7 @@ pub enum OperatorName {
     ReplaceRuleOfflinePeer,
     /// A fitted peer that another rule lacks and could have.
     ReplaceRuleSwapFitPeer,
-    /// A fitted peer that is nearer to the others than it need be.
+    /// A fitted peer that would be better isolated from the others on another store.
     MoveToBetterLocation,
     /// A learner that the rule wants as a voter.
     FixPeerRole,
@@ -37,7 +38,7 @@ pub enum OperatorName {
     BalanceLeader,
     /// A peer that moves from a full store to an emptier one.
     BalanceRegion,
-    /// A store is to lead nothing.
+    /// A leader on a store that `evict-leader-scheduler` is set on.
     EvictLeader,
     /// `operator add remove-peer`.
     AdminRemovePeer,
@@ -55,7 +56,7 @@ pub enum OperatorName {
     AdminMergeRegion,
     /// A region that is small is merged into a neighbour.
     MergeRegion,
-    /// A region that reaches across the edge of a rule.
+    /// A region that spans the boundary of a rule's key range.
     RuleSplitRegion,
 }
 
@@ -106,7 +107,7 @@ pub enum OperatorEnd {
     Timeout,
 }
 
-/// Why PD leaves a region as it is although it does not fit its rules.
+/// Why PD does not repair a region that does not fit its rules.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum BlockedReason {
     /// The peer is down, but its store is Up: PD waits for the *store* to be down for 30 min.

@@ -11,10 +11,13 @@ use crate::base::region::{Region, RegionEpoch};
 use crate::proto::invariant::{Broken, Invariant};
 use crate::proto::message::PeerChange;
 
-/// What has been seen of one region.
+/// The number of terms for which a Region's leaders are remembered, to bound the memory.
+const MAX_REMEMBERED_TERMS: usize = 64;
+
+/// The checker's record of one region.
 #[derive(Debug, Default)]
 pub(super) struct History {
-    /// Who led in which term.
+    /// The leader of each recent term.
     leaders: SortedMap<u64, PeerId>,
     /// The committed log, as runs of one term: (first index, term).
     runs: Vec<(u64, u64)>,
@@ -34,8 +37,9 @@ impl History {
 }
 
 impl Checker {
-    /// A force leader was entered while a store declared failed still ran: from now on this region
-    /// may have two leaders in a term, and lose what the other commits.
+    /// Excuses the Region: from now on it may have two leaders in a term, and each may lose what
+    /// the other commits. That is so, for example, if a force leader was entered while a store
+    /// declared failed still ran.
     pub(crate) fn expect_two_leaders(&mut self, region: RegionId) {
         self.regions.entry(region).or_default().two_leaders_expected = true;
     }
@@ -45,7 +49,7 @@ impl Checker {
         self.regions.get(&region).is_some_and(|history| history.two_leaders_expected)
     }
 
-    /// The newest term that the region was led in.
+    /// The newest term in which the region had a leader.
     pub(crate) fn newest_term(&self, region: RegionId) -> Option<u64> {
         self.regions.get(&region)?.leaders.keys().max().copied()
     }
@@ -73,7 +77,7 @@ impl Checker {
         self.suspect_split_brain(region);
         // A leader whose votes arrived after a later term began need not have that term's entries,
         // and will commit nothing.
-        if Some(term) < self.newest_term(region) {
+        if self.newest_term(region).is_some_and(|newest| term < newest) {
             return;
         }
 
@@ -81,7 +85,7 @@ impl Checker {
         let excused = history.two_leaders_expected;
         let committed = history.committed;
         // The new leader has appended one entry of its own term.
-        let has_all_committed = (committed < last_index)
+        let has_all_committed = last_index > committed
             && term_at(committed).is_none_or(|term| history.term_at(committed) == Some(term));
         if !has_all_committed {
             if forced || excused {
@@ -99,17 +103,20 @@ impl Checker {
     fn one_leader_per_term(&mut self, region: RegionId, term: u64, peer: PeerId, forced: bool) {
         let history = self.regions.entry(region).or_default();
         if forced {
-            // It leads without the votes of the failed stores, so it may take a term that one of
-            // them has led.
-            history.leaders.retain(|led, _| *led < term);
+            // A force leader needs no votes from the failed stores, so it may reuse a term in which
+            // one of them has led.
+            history.leaders.retain(|led_term, _| *led_term < term);
         }
-        let other = history.leaders.insert(term, peer).filter(|other| *other != peer);
-        let excused = history.two_leaders_expected;
-        // Only recent terms are kept, to bound the memory.
-        if history.leaders.len() > 64 {
+        let previous_leader = history.leaders.insert(term, peer);
+        if history.leaders.len() > MAX_REMEMBERED_TERMS {
             history.leaders.pop_first();
         }
-        if !excused && let Some(other) = other {
+
+        let excused = history.two_leaders_expected;
+        if let Some(other) = previous_leader
+            && other != peer
+            && !excused
+        {
             let message =
                 format!("region {region} has two leaders in term {term}: {other}, {peer}");
             self.report(Broken::region(Invariant::OneLeaderPerTerm, region, message));
@@ -126,15 +133,19 @@ impl Checker {
     ) {
         let history = self.regions.entry(region).or_default();
         let committed = history.committed;
+
+        // Find the last committed entry that the leader's log agrees with. The entry at
+        // `last_index` is the leader's own new one.
         let mut last_kept = committed.min(last_index - 1);
         while 0 < last_kept
             && term_at(last_kept).is_some_and(|term| history.term_at(last_kept) != Some(term))
         {
             last_kept -= 1;
         }
-        if committed <= last_kept {
+        if last_kept >= committed {
             return;
         }
+
         history.committed = last_kept;
         history.runs.retain(|(first, _)| *first <= last_kept);
         self.losses.push((region, last_kept + 1, committed));
@@ -163,9 +174,10 @@ impl Checker {
         if has_write {
             return;
         }
+
         history.acknowledged = None;
         let covers_write = |(lost_region, from, to): &(RegionId, u64, u64)| {
-            *lost_region == region && *from <= index && index <= *to
+            *lost_region == region && (*from..=*to).contains(&index)
         };
         if !history.two_leaders_expected && !self.losses.iter().any(covers_write) {
             let message =
@@ -174,7 +186,7 @@ impl Checker {
         }
     }
 
-    /// A leader has applied a client's write, and answers it.
+    /// Records that a leader has applied a client's write and answered it.
     pub(crate) fn on_acknowledged(&mut self, region: RegionId, index: u64, term: u64) {
         self.regions.entry(region).or_default().acknowledged = Some((index, term));
     }
@@ -183,26 +195,28 @@ impl Checker {
     /// The first peer that applies an index extends the Region's history.
     pub(crate) fn on_applied(&mut self, region: RegionId, index: u64, term: u64) {
         let history = self.regions.entry(region).or_default();
-        if history.committed < index {
+        if index > history.committed {
             history.committed = index;
             if history.runs.last().is_none_or(|(_, last)| *last != term) {
                 history.runs.push((index, term));
             }
             return;
         }
-        let known = history.term_at(index);
+
+        let known_term = history.term_at(index);
         let excused = history.two_leaders_expected;
-        if let Some(known) = known
-            && known != term
+        if let Some(known_term) = known_term
+            && known_term != term
             && !excused
         {
-            let message =
-                format!("region {region} applied entry {index} of term {term} and of term {known}");
+            let message = format!(
+                "region {region} applied entry {index} of term {term} and of term {known_term}"
+            );
             self.report(Broken::region(Invariant::StateMachineSafety, region, message));
         }
     }
 
-    /// [`Invariant::CommitMonotone`], when a peer writes down how far its log is committed.
+    /// [`Invariant::CommitMonotone`]: checked whenever a peer persists its commit index.
     pub(crate) fn on_commit(&mut self, region: RegionId, store: StoreId, before: u64, after: u64) {
         if after < before {
             let message = format!(
@@ -212,7 +226,7 @@ impl Checker {
         }
     }
 
-    /// A region that is there when the run begins.
+    /// Records the epoch of a region that exists at the start of the run.
     pub(crate) fn on_setup(&mut self, region: &Region) {
         self.regions.entry(region.id).or_default().newest = region.epoch;
     }
@@ -230,11 +244,15 @@ impl Checker {
         // the other made more splits.
         history.newest.version = history.newest.version.max(epoch.version);
         history.newest.conf_ver = history.newest.conf_ver.max(epoch.conf_ver);
+
         // Two leaders may have changed the region, each in its own way.
         let excused = history.two_leaders_expected;
-        let last = self.epochs.insert((region, store), (peer, epoch));
-        let went_back = |(id, last): (PeerId, RegionEpoch)| id == peer && epoch < last;
-        if last.is_some_and(went_back) && !excused {
+        let previous = self.epochs.insert((region, store), (peer, epoch));
+        if let Some((previous_peer, previous_epoch)) = previous
+            && previous_peer == peer
+            && epoch < previous_epoch
+            && !excused
+        {
             let message = format!("the epoch of region {region} went back on store {store}");
             self.report(Broken::region(Invariant::EpochMonotone, region, message).on(store));
         }
@@ -256,7 +274,8 @@ impl Checker {
             _ => !before.in_joint_state(),
         };
         if !is_valid {
-            let (region, count) = (before.id, changes.len());
+            let region = before.id;
+            let count = changes.len();
             let message = format!(
                 "{count} changes took region {region} into or out of a joint state on store {store}"
             );
@@ -266,20 +285,22 @@ impl Checker {
 
     /// [`Invariant::DestroyedStaysAway`]: a store never creates a peer again that it has destroyed.
     pub(crate) fn on_created(&mut self, region: RegionId, store: StoreId, peer: PeerId) {
+        // A new peer starts without an epoch, whatever the store had of this region before.
         self.epochs.insert((region, store), (peer, RegionEpoch::default()));
-        // Of two leaders, one may have removed a peer that the other has for a member.
+
+        // With two leaders, one may have removed a peer that the other still counts as a member.
         if self.destroyed.contains_key(&(store, peer)) && !self.expects_two_leaders(region) {
             let message = format!("peer {peer} of region {region} returned on store {store}");
             self.report(Broken::region(Invariant::DestroyedStaysAway, region, message).on(store));
         }
     }
 
-    /// A peer is destroyed: its id must not come back here.
+    /// Records that the store has destroyed a peer, whose ID must not come back there.
     pub(crate) fn on_destroyed(&mut self, region: RegionId, store: StoreId, peer: PeerId) {
         self.destroyed.insert((store, peer), region);
     }
 
-    /// A disk is gone, and what it remembered with it.
+    /// Forgets the peers that the store has destroyed: their tombstones were on the lost disk.
     pub(crate) fn on_disk_lost(&mut self, store: StoreId) {
         self.destroyed.retain(|(peer_store, _), _| *peer_store != store);
     }

@@ -1,7 +1,8 @@
 //! The invariant checker: remembers as much of a run as the safety invariants need, and collects
-//! their violations. A store is *given up* once it was a Tombstone or left out of an unsafe
-//! recovery.
-//! The checks themselves are in `history.rs`.
+//! their violations. The checks themselves are in `history.rs`.
+//!
+//! A store is *replaced* once an unsafe recovery has gone on without it. It is *given up* once it
+//! is replaced or has been a Tombstone.
 
 mod history;
 
@@ -18,31 +19,33 @@ use crate::proto::invariant::Broken;
 #[derive(Debug, Default)]
 pub(crate) struct Checker {
     regions: SortedMap<RegionId, History>,
+    /// The latest peer of each region on each store, with its epoch.
     epochs: SortedMap<(RegionId, StoreId), (PeerId, RegionEpoch)>,
     /// Peers destroyed on a store, each with its region.
     destroyed: SortedMap<(StoreId, PeerId), RegionId>,
-    /// Stores that were Tombstones at some time, also those whose record was erased since; and
-    /// those that a recovery did without, whether PD knew them or not.
+    /// Stores that were Tombstones at some time, even if their record was erased since, and the
+    /// replaced stores, whether PD knew them or not.
     given_up: SortedSet<StoreId>,
-    /// Those that a recovery did without: other replicas have taken the place of theirs.
+    /// Stores that a recovery went on without: other replicas have taken the place of theirs.
     replaced: SortedSet<StoreId>,
-    /// Those of them that were started again.
+    /// Stores that were given up and then started again.
     returned: SortedSet<StoreId>,
-    /// Regions that `tikv-ctl` has changed past Raft, each with the last such command.
+    /// Regions that `tikv-ctl` has changed outside of Raft, each with the last such command.
     edited: SortedMap<RegionId, EventId>,
     /// Regions that may have two leaders, and whose leader or members have just changed.
     split_brain_suspects: Vec<RegionId>,
     /// Regions that were found with two leaders.
     pub(crate) split_brain: SortedSet<RegionId>,
     broken: Vec<Broken>,
-    /// How many of them have been emitted as events.
+    /// How many of the violations have been emitted as events.
     emitted: usize,
-    /// Committed entries that a force leader lacks, not yet emitted as events.
+    /// Committed entries that a force leader lacks, not yet emitted as events: the region, and the
+    /// first and last index.
     losses: Vec<(RegionId, u64, u64)>,
 }
 
 impl Checker {
-    /// What later invariants have to know of an event.
+    /// Marks a store as given up when an event says that it has become a Tombstone.
     pub(crate) fn on_event(&mut self, kind: &EventKind) {
         if let EventKind::StoreStatusChanged { store, to: StoreStatus::Tombstone, .. } = kind {
             self.given_up.insert(*store);
@@ -71,20 +74,21 @@ impl Checker {
         }
     }
 
-    /// Regions go on by force without the peers of this store.
+    /// Records that Regions were forced to go on without the peers of this store.
     pub(crate) fn on_replaced(&mut self, store: StoreId) {
         self.given_up.insert(store);
         self.replaced.insert(store);
     }
 
-    /// A store that was given up is started again: its peers may still hold majorities that a
-    /// recovery has replaced.
+    /// Records that a given-up store has started again. Its `regions` may now have two leaders,
+    /// because its peers may still form majorities that a recovery has replaced.
     pub(crate) fn on_return(&mut self, store: StoreId, regions: impl Iterator<Item = RegionId>) {
         self.returned.insert(store);
         regions.for_each(|region| self.expect_two_leaders(region));
     }
 
-    /// `tikv-ctl` has changed a Region on one disk. No invariant is promised for it from now on.
+    /// Records that `tikv-ctl` has changed a Region on one disk. From now on, no violation is
+    /// reported for the Region.
     pub(crate) fn on_edited(&mut self, region: RegionId, command: EventId) {
         self.edited.insert(region, command);
         self.expect_two_leaders(region);
@@ -121,7 +125,7 @@ impl Checker {
         &self.given_up
     }
 
-    /// The stores that a recovery did without at some time.
+    /// The stores that a recovery went on without at some time.
     pub(crate) fn replaced(&self) -> &SortedSet<StoreId> {
         &self.replaced
     }
@@ -138,14 +142,14 @@ impl Checker {
         }
     }
 
-    /// The invariants found broken since the last call.
+    /// The violations found since the last call.
     pub(crate) fn take_new(&mut self) -> Vec<Broken> {
         let new = self.broken[self.emitted..].to_vec();
         self.emitted = self.broken.len();
         new
     }
 
-    /// Records what a check of the whole cluster found.
+    /// Reports the violations that a check of the whole cluster has found.
     pub(crate) fn record(&mut self, violations: Vec<Broken>) {
         violations.into_iter().for_each(|violation| self.report(violation));
     }

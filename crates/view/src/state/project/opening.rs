@@ -1,22 +1,22 @@
-//! A cluster at its first moment. The simulation starts all stores at once, so no Region has a
-//! leader yet. That is how a simulation begins, and not the state of the cluster that a scenario
-//! describes, so the view shows the first elections as done. The simulation cannot simply begin
-//! later: the times of steps are part of saved runs.
+//! Hides the first elections from the view. The simulation starts all stores at once, so at first
+//! no Region has a leader. That is an artifact of the simulation, and not the state that a scenario
+//! describes, so the view shows these elections as done. The simulation cannot simply begin later,
+//! because the times of steps are part of saved runs.
 
 use sim::health::{Facts, InPd, Leader};
 use sim::raftstore::{PeerFsm, RaftRole};
 use sim::region::{PeerRole, Region};
 use sim::{Cluster, Millis};
 
-/// By then the leaders that the set-up names are elected, and PD has heard from them.
+/// By this time the leaders that the setup names are elected, and have reported to PD.
 const SETTLED_AT: Millis = Millis(100);
 
-/// Whether a Region without a leader really lacks one.
+/// Whether the first elections are over, so that a missing leader is a real problem.
 pub(super) fn is_settled(cluster: &Cluster) -> bool {
     cluster.now() >= SETTLED_AT
 }
 
-/// The running voters of a Region whose first election can succeed; none for any other.
+/// The running voters of a Region during startup, if they are a majority. Otherwise empty.
 fn electorate<'a>(cluster: &'a Cluster, region: &Region) -> Vec<&'a PeerFsm> {
     if is_settled(cluster) {
         return Vec::new();
@@ -27,24 +27,25 @@ fn electorate<'a>(cluster: &'a Cluster, region: &Region) -> Vec<&'a PeerFsm> {
     if running.len() * 2 > voters.count() { running } else { Vec::new() }
 }
 
-/// The peer that the set-up names as leader, while it wins its first election. No other peer
+/// The peer that the setup names as leader, while it is winning its first election. No other peer
 /// campaigns that early.
 pub(super) fn first_leader<'a>(cluster: &'a Cluster, region: &Region) -> Option<&'a PeerFsm> {
     electorate(cluster, region).into_iter().find(|peer| peer.raft_role() != RaftRole::Follower)
 }
 
-/// What the rules of the diagnosis judge: the cluster with its first elections done.
+/// The input of the health rules. During startup, it treats the first elections as done.
 pub(super) fn facts(cluster: &Cluster) -> Facts<'_> {
     let mut facts = cluster.facts();
     if is_settled(cluster) {
         return facts;
     }
+
     // A new leader reports its followers as pending until they have answered.
     for peer in facts.peers.values_mut() {
         peer.is_pending = false;
     }
     for region in &mut facts.regions {
-        // The rules ask whether a Region is led, and not by which of its voters.
+        // Any voter will do: the rules only ask whether a Region has a leader.
         let Some(voter) = electorate(cluster, region.region).pop() else { continue };
         if region.leader == Leader::None {
             region.leader = Leader::Elected(voter.store());

@@ -1,4 +1,4 @@
-//! PD's panel: recovery, operators, unsolved repairs.
+//! Builds the view of PD: its members, unsafe recovery, operators and blocked repairs.
 
 use std::rc::Rc;
 
@@ -9,10 +9,11 @@ use crate::state::cluster_view::{
     BlockedRepair, MemberRole, OperatorView, PdMember, PdPanel, Recovery, StoreProgress,
 };
 
+/// PD's current view, which shares its unchanged parts with `previous`.
 pub(super) fn panel(
     cluster: &Cluster,
-    tally: &EventCounts,
-    last: Option<&Rc<PdPanel>>,
+    counts: &EventCounts,
+    previous: Option<&Rc<PdPanel>>,
 ) -> Rc<PdPanel> {
     let pd = cluster.pd();
     let operators: Vec<OperatorView> = pd
@@ -24,27 +25,32 @@ pub(super) fn panel(
             since: operator.created_at,
         })
         .collect();
-    let blocked = Vec::from_iter(pd.blocked_regions().filter_map(|it| blocked(cluster, it, tally)));
+    let blocked =
+        Vec::from_iter(pd.blocked_regions().filter_map(|region| blocked(cluster, region, counts)));
     let members = Vec::from_iter(pd.members().all().map(|id| member(cluster, id)));
+
     let new = PdPanel {
         is_serving: pd.is_serving(),
         gives_timestamps: pd.gives_timestamps(),
-        members: kept(last.map(|panel| &panel.members), &members),
-        recovery: recovery(cluster, tally, last),
-        operators: kept(last.map(|panel| &panel.operators), &operators),
-        blocked: kept(last.map(|panel| &panel.blocked), &blocked),
+        members: kept(previous.map(|panel| &panel.members), &members),
+        recovery: recovery(cluster, counts, previous),
+        operators: kept(previous.map(|panel| &panel.operators), &operators),
+        blocked: kept(previous.map(|panel| &panel.blocked), &blocked),
     };
-    kept_one(last, new)
+    kept_one(previous, new)
 }
 
-/// `None` for a Region that has no peer left anywhere.
-fn blocked(cluster: &Cluster, region: RegionId, tally: &EventCounts) -> Option<BlockedRepair> {
-    let (members, (peer, why)) = (cluster.newest_region(region)?, cluster.pd().blocked(region)?);
-    let since = tally.blocked_at.get(&region);
-    let has_new_store = tally.started_at.iter().any(|(store, at)| {
-        since < Some(at)
-            && members.peer_on(*store).is_none()
-            && cluster.store(*store).is_some_and(|it| it.is_running())
+/// Why PD cannot repair a Region; `None` if it is not blocked, or has no peer left anywhere.
+fn blocked(cluster: &Cluster, region: RegionId, counts: &EventCounts) -> Option<BlockedRepair> {
+    let newest = cluster.newest_region(region)?;
+    let (peer, why) = cluster.pd().blocked(region)?;
+
+    // A store that has started since PD's report may be able to take the replica.
+    let blocked_at = counts.blocked_at.get(&region);
+    let has_new_store = counts.started_at.iter().any(|(store, started_at)| {
+        Some(started_at) > blocked_at
+            && newest.peer_on(*store).is_none()
+            && cluster.store(*store).is_some_and(|store| store.is_running())
     });
     Some(BlockedRepair { region, peer, why, has_new_store })
 }
@@ -60,15 +66,15 @@ fn member(cluster: &Cluster, id: PdMemberId) -> PdMember {
     PdMember { id, role, zone: zone.into() }
 }
 
-fn recovery(cluster: &Cluster, tally: &EventCounts, last: Option<&Rc<PdPanel>>) -> Recovery {
-    let last = last.map(|panel| &panel.recovery);
+fn recovery(cluster: &Cluster, counts: &EventCounts, previous: Option<&Rc<PdPanel>>) -> Recovery {
+    let previous = previous.map(|panel| &panel.recovery);
     let recovery = cluster.pd().recovery();
     let stores: Vec<StoreProgress> =
         recovery.progress().map(|(store, progress)| StoreProgress { store, progress }).collect();
     Recovery {
         stage: recovery.stage(),
-        since: tally.stage_since,
-        stages: kept(last.map(|recovery| &recovery.stages), &tally.stages),
-        stores: kept(last.map(|recovery| &recovery.stores), &stores),
+        since: counts.stage_since,
+        stages: kept(previous.map(|recovery| &recovery.stages), &counts.stages),
+        stores: kept(previous.map(|recovery| &recovery.stores), &stores),
     }
 }

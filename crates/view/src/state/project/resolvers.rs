@@ -1,37 +1,36 @@
-//! The resolver caches of the running stores, and their connections.
+//! Builds the views of the running stores' address caches (TiKV's resolver) and connections.
 
 use sim::sorted::SortedSet;
 use std::rc::Rc;
 
+use sim::Cluster;
 use sim::raft_client::{Connection, Phase};
 use sim::raftstore::Store;
-use sim::{Cluster, StoreId};
 
 use super::{kept, kept_one};
 use crate::state::cluster_view::{Link, ResolverLine, ResolverPanel};
 
 type Panels = Rc<[Rc<ResolverPanel>]>;
 
-pub(super) fn panels(cluster: &Cluster, last: Option<&Panels>) -> Panels {
-    let old = |id: StoreId| last.and_then(|panels| panels.iter().find(|panel| panel.store == id));
-    let panels: Vec<Rc<ResolverPanel>> = cluster
-        .stores()
-        .filter(|store| store.is_running())
-        .map(|store| {
-            let lines = lines(store);
-            let lines = kept(old(store.id()).map(|panel| &panel.lines), &lines);
-            kept_one(old(store.id()), ResolverPanel { store: store.id(), lines })
-        })
-        .collect();
-    kept(last, &panels)
+/// One view for each running store. Unchanged views are shared with `previous`.
+pub(super) fn panels(cluster: &Cluster, previous: Option<&Panels>) -> Panels {
+    let mut views = Vec::new();
+    for store in cluster.stores().filter(|store| store.is_running()) {
+        let old = previous.and_then(|views| views.iter().find(|view| view.store == store.id()));
+        let targets = kept(old.map(|view| &view.lines), &lines(store));
+        views.push(kept_one(old, ResolverPanel { store: store.id(), lines: targets }));
+    }
+    kept(previous, &views)
 }
 
+/// An entry for each store that `store` has blacklisted, cached or connected to.
 fn lines(store: &Store) -> Vec<ResolverLine> {
     let client = store.client();
     let blacklist = SortedSet::from_iter(client.blacklist());
     let mut targets = blacklist.clone();
     targets.extend(store.resolver().entries().map(|(id, _)| id));
     targets.extend(client.connections().map(|(id, _)| id.target));
+
     targets
         .into_iter()
         .map(|target| {
@@ -39,8 +38,11 @@ fn lines(store: &Store) -> Vec<ResolverLine> {
             ResolverLine {
                 target,
                 entry: entry.map(|(_, entry)| (entry.address.clone(), entry.resolved_at)),
-                // Of several connections the one that has got least far tells most.
-                link: match client.connections_to(target).min_by_key(|c| progress(&c.phase)) {
+                // Of several connections, show the least advanced: it is the one with a problem.
+                link: match client
+                    .connections_to(target)
+                    .min_by_key(|connection| progress(&connection.phase))
+                {
                     _ if blacklist.contains(&target) => Link::Blacklisted,
                     Some(connection) => link(connection),
                     None => Link::Idle,
@@ -50,6 +52,7 @@ fn lines(store: &Store) -> Vec<ResolverLine> {
         .collect()
 }
 
+/// Orders the phases of a connection from the least to the most advanced.
 fn progress(phase: &Phase) -> u8 {
     match phase {
         Phase::BackingOff { .. } => 0,

@@ -1,5 +1,5 @@
-//! What an event means to someone who watches: how much it matters, whether it is a failure, and
-//! which behaviour decided it.
+//! Classifies events for the user: how important each is, whether it is a failure, and which
+//! release behavior decided it.
 
 use sim::event::{BlockedReason, DestroyReason, RecoveryStage};
 use sim::message::GetStoreError;
@@ -17,15 +17,17 @@ pub enum Importance {
     Major,
 }
 
-/// A failure. Of equal ones the time line marks only the first, but each [`Failure::Single`].
+/// A kind of failure. The timeline marks only the first of equal failures, but every
+/// [`Failure::Single`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Failure {
-    /// One that does not repeat.
+    /// A failure that does not repeat.
     Single,
     /// This store's address cannot be resolved.
     Unresolved(StoreId),
     /// PD cannot repair a region for this reason.
     RepairBlocked(BlockedReason),
+    /// Unsafe recovery kept a failed store's learner as a member.
     LearnerSkipped,
     /// PD left an orphaned learner out of the demotion list.
     OrphanIgnored,
@@ -33,12 +35,12 @@ pub enum Failure {
     ForceLeaderRefused(RegionId),
 }
 
-/// What an event means to someone who watches.
+/// The classification of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Significance {
     pub importance: Importance,
     pub failure: Option<Failure>,
-    /// The behaviour that decided it, if releases differ in it.
+    /// The behavior that decided the event, if releases differ in it.
     pub knob: Option<Knob>,
 }
 
@@ -47,16 +49,16 @@ impl Significance {
         Significance { failure: Some(failure), ..self }
     }
 
-    fn by(self, knob: Knob) -> Significance {
-        Significance { knob: Some(knob), ..self }
+    fn by(self, behavior: Knob) -> Significance {
+        Significance { knob: Some(behavior), ..self }
     }
 }
 
-/// What the event means to someone who watches.
+/// Classifies an event by its kind.
 pub fn significance(kind: &E) -> Significance {
-    let of = |importance| Significance { importance, failure: None, knob: None };
-    let (routine, notable, major) =
-        (of(Importance::Routine), of(Importance::Notable), of(Importance::Major));
+    let routine = Significance { importance: Importance::Routine, failure: None, knob: None };
+    let notable = Significance { importance: Importance::Notable, ..routine };
+    let major = Significance { importance: Importance::Major, ..routine };
     match kind {
         E::Commanded(_)
         | E::TiupEnded { error: None, .. }
@@ -118,8 +120,9 @@ pub fn significance(kind: &E) -> Significance {
         E::OrphanIgnored { .. } => notable.failed(Failure::OrphanIgnored).by(Knob::OrphanedPeers),
 
         E::ResolveFailed { target, error, attempt, .. } => {
-            let first = if *attempt == 1 { notable } else { routine };
-            let failed = first.failed(Failure::Unresolved(*target));
+            // Only the first attempt is news; the retries are routine.
+            let base = if *attempt == 1 { notable } else { routine };
+            let failed = base.failed(Failure::Unresolved(*target));
             match error {
                 GetStoreError::NotFound => failed.by(Knob::NotFound),
                 GetStoreError::Tombstone => failed.by(Knob::TombstoneAnswer),

@@ -1,0 +1,183 @@
+//! What the visitor is doing, and what that allows. Every message passes [`Activity::filter`], and
+//! every input for the run passes [`Activity::admit`]. The layout is a separate matter: see `Mode`.
+
+use scenario::story::InputMode;
+use scenario::{Request, RunInput};
+
+use super::classroom::Page;
+use super::classroom::drill::{DrillMsg, OnCall, refusal, refusal_in_drill};
+use super::classroom::lesson::{LessonMsg, Sitting, Stage};
+use super::session::Session;
+use super::{BranchMsg, Model, Msg, OverlayMsg, Sheet};
+
+/// What the visitor is doing. It is derived from the page's state and never stored, because going
+/// back on the timeline or undoing an action is enough to return from free play to the tour.
+#[derive(Clone, Copy)]
+pub(crate) enum Activity<'a> {
+    /// Any command is allowed at any moment.
+    Free,
+    /// The front page's tour. Any command is allowed, and turns it into free play.
+    Tour,
+    /// The story page around this frame plays its steps, until the reader takes over.
+    Story,
+    Lesson(&'a Sitting, &'a Session),
+    Drill(&'a OnCall, &'a Session),
+    /// A page of the course that shows no run, such as the overview or the editor.
+    CoursePage,
+}
+
+/// An activity's decision on the inputs that the visitor has submitted.
+pub(super) enum Admission<'a> {
+    Accept,
+    /// The inputs contain the action that the lesson's step asks for, so the step plays instead.
+    PlayStep,
+    /// This request is held back until the learner has completed the checklist.
+    Hold(&'a Request),
+    /// This request is refused. The second field is the text key of the reason.
+    Refuse(&'a Request, &'static str),
+}
+
+impl Model {
+    pub(crate) fn activity(&self) -> Activity<'_> {
+        let session = &self.runs.shown;
+        match &self.classroom.page {
+            Some(Page::Lesson(lesson)) => Activity::Lesson(lesson, session),
+            Some(Page::Drill(drill)) => Activity::Drill(drill, session),
+            Some(_) => Activity::CoursePage,
+            None if self.screen.is_driven_by_story() => Activity::Story,
+            None if self.is_on_tour() => Activity::Tour,
+            None => Activity::Free,
+        }
+    }
+}
+
+impl Activity<'_> {
+    /// Returns the message to handle in place of `msg`, or `None` if the activity ignores it. Keys
+    /// and menus must not lead out of the course, or reveal a hidden cluster.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "a few messages out of all")]
+    pub(super) fn filter(self, msg: Msg, is_in_exercise: impl FnOnce() -> bool) -> Option<Msg> {
+        if !self.is_course() {
+            return Some(msg);
+        }
+        let is_allowed = match msg {
+            Msg::Step(None) => return Some(LessonMsg::Continue.into()),
+            Msg::Restart if matches!(self, Activity::Lesson(..)) => {
+                return Some(LessonMsg::Restart.into());
+            }
+            Msg::Restart => return Some(DrillMsg::Restart.into()),
+            Msg::PlayAll
+            | Msg::SetRelease(..)
+            | Msg::Bookmark(_)
+            | Msg::Sheet(Some(Sheet::History | Sheet::Build))
+            | Msg::Overlays(OverlayMsg::Palette(_))
+            | Msg::Branch(BranchMsg::Switch(_) | BranchMsg::Delete(_)) => false,
+            Msg::Branch(_) => !self.hides_cluster() && is_in_exercise(),
+            Msg::Seek(_) | Msg::Side(_) | Msg::Overlays(_) | Msg::Graph(_) => !self.hides_cluster(),
+            _ => true,
+        };
+        is_allowed.then_some(msg)
+    }
+
+    /// Decides whether `inputs` may reach the run. Only lessons and drills restrict them, and one
+    /// refused request stops them all.
+    pub(super) fn admit(self, inputs: &[RunInput]) -> Admission<'_> {
+        let mut requests = Vec::new();
+        for input in inputs {
+            if let RunInput::Issue { request, .. } = input {
+                requests.push(request);
+            }
+        }
+        match self {
+            Activity::Free | Activity::Tour | Activity::Story | Activity::CoursePage => {
+                Admission::Accept
+            }
+            Activity::Lesson(lesson, session) => match lesson.admit(&requests, session) {
+                Admission::Accept => self.admit_while_hidden(&requests, session),
+                other @ (Admission::PlayStep | Admission::Hold(_) | Admission::Refuse(..)) => other,
+            },
+            Activity::Drill(_, session) => self.admit_while_hidden(&requests, session),
+        }
+    }
+
+    /// While the cluster is hidden, refuses the first request that only a simulator could serve, or
+    /// that breaks the rules of a drill.
+    fn admit_while_hidden<'a>(self, requests: &[&'a Request], session: &Session) -> Admission<'a> {
+        if !self.hides_cluster() {
+            return Admission::Accept;
+        }
+        let has_drill_rules = matches!(self, Activity::Drill(..)) || self.is_like_drill();
+        for request in requests {
+            let reason = if has_drill_rules {
+                refusal_in_drill(request, session.run().named_cause())
+            } else {
+                refusal(request)
+            };
+            if let Some(reason) = reason {
+                return Admission::Refuse(request, reason);
+            }
+        }
+        Admission::Accept
+    }
+
+    /// Whether this is a lesson, a drill or another page of the course.
+    pub(crate) fn is_course(self) -> bool {
+        match self {
+            Activity::Free | Activity::Tour | Activity::Story => false,
+            Activity::Lesson(..) | Activity::Drill(..) | Activity::CoursePage => true,
+        }
+    }
+
+    pub(crate) fn shows_run(self) -> bool {
+        !matches!(self, Activity::CoursePage)
+    }
+
+    /// Whether the picture, the timeline and the inspectors are hidden, so that the learner has to
+    /// find the cluster's state with the real tools.
+    pub(crate) fn hides_cluster(self) -> bool {
+        match self {
+            Activity::Free | Activity::Tour | Activity::Story | Activity::CoursePage => false,
+            Activity::Lesson(..) => self.is_finding_out(),
+            Activity::Drill(drill, _) => drill.debrief.is_none(),
+        }
+    }
+
+    /// Whether the activity needs the console, even where the layout has none.
+    pub(super) fn needs_console(self) -> bool {
+        match self {
+            Activity::Free | Activity::Tour | Activity::Story | Activity::CoursePage => false,
+            Activity::Lesson(_, session) => {
+                self.is_finding_out() || session.scenario.input == InputMode::Commands
+            }
+            Activity::Drill(..) => true,
+        }
+    }
+
+    /// Whether the action bar may suggest a next action. The tour and the course have their own.
+    pub(super) fn allows_suggestions(self) -> bool {
+        matches!(self, Activity::Free | Activity::Story)
+    }
+
+    /// Whether the page says what the cluster is waiting for, and offers to skip it. The tour sets
+    /// its own pace, and a hidden cluster must not reveal its state.
+    pub(super) fn shows_waits(self) -> bool {
+        !matches!(self, Activity::Tour) && !self.hides_cluster()
+    }
+
+    /// Whether steps play as a presentation: quickly, with short pauses for what moves.
+    pub(super) fn is_presentation(self) -> bool {
+        matches!(self, Activity::Tour | Activity::Story)
+    }
+
+    /// Whether this is a lesson that currently hides the picture for a `find out` task.
+    pub(crate) fn is_finding_out(self) -> bool {
+        matches!(self, Activity::Lesson(lesson, session) if lesson.is_finding_out(session))
+    }
+
+    /// Whether this is a lesson's unfinished task with the rules of a drill: the learner has to
+    /// name the cause before changing anything.
+    pub(crate) fn is_like_drill(self) -> bool {
+        let Activity::Lesson(lesson, session) = self else { return false };
+        let has_cause = session.scenario.exercise.as_ref().is_some_and(|task| task.cause.is_some());
+        has_cause && lesson.stage_in(session) == Stage::Task && lesson.is_finding_out(session)
+    }
+}

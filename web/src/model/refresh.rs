@@ -1,0 +1,153 @@
+//! Keeps derived state up to date: the differences between clusters, the filter's rows, the guide
+//! and the side panel. A handler only calls [`Model::invalidate`]. [`Model::refresh`] then
+//! recomputes each stale part once, at the end of the message or frame.
+
+use std::rc::Rc;
+
+use sim::sorted::SortedSet;
+use view::inspect::Tab;
+use view::state::cluster_view::differing_rows;
+
+use super::{Mode, Model};
+
+/// A part of the state that is computed from the rest.
+#[derive(Clone, Copy)]
+pub(super) enum Derived {
+    /// Everything that follows from the shown frame, including the texts.
+    All,
+    /// The texts of the guide and of the inspector.
+    Texts,
+    /// The narration, the action bar and the choice of the scene.
+    Guide,
+    /// The content of the open inspector.
+    Inspector,
+    /// Which inspector is open, as that follows the selection, and its content.
+    InspectorTab,
+}
+
+/// The parts that the next [`Model::refresh`] has to recompute.
+#[derive(Default)]
+pub(super) struct Stale {
+    /// The Regions that differ between the clusters, and those that pass the filter.
+    rows: bool,
+    guide: bool,
+    /// Whether the narration is replaced even if the visitor has had no time to read it.
+    narration: bool,
+    inspector: bool,
+    inspector_tab: bool,
+}
+
+impl Model {
+    /// Marks a part of the derived state for the next [`Model::refresh`].
+    pub(super) fn invalidate(&mut self, part: Derived) {
+        // While time passes, texts are throttled so that they can be read. A change that is made
+        // during a pause shows at once, even if the same message then starts the clock.
+        let is_paused = !self.playback.clock.is_playing();
+        match part {
+            Derived::All => {
+                self.stale.rows = true;
+                self.invalidate(Derived::Texts);
+            }
+            Derived::Texts => {
+                self.invalidate(Derived::Guide);
+                self.invalidate(Derived::Inspector);
+            }
+            Derived::Guide => {
+                self.stale.guide = true;
+                self.stale.narration |= is_paused;
+            }
+            Derived::Inspector => {
+                self.stale.inspector = true;
+                if is_paused {
+                    self.side.skip_throttle();
+                }
+            }
+            Derived::InspectorTab => {
+                self.stale.inspector_tab = true;
+                self.stale.inspector = true;
+                self.side.skip_throttle();
+            }
+        }
+    }
+
+    /// Recomputes the stale parts of the derived state. Later parts depend on earlier ones.
+    pub(crate) fn refresh(&mut self) {
+        let stale = std::mem::take(&mut self.stale);
+        if stale.rows {
+            self.refresh_differences();
+            self.graph.look(&self.frame.worlds, &self.differing);
+        }
+        if stale.inspector_tab {
+            self.side.follow(self.selected);
+        }
+        if stale.guide {
+            let old_layers = self.viewing.scene.layers;
+            self.refresh_guide(stale.narration);
+            // The Raft logs of an earlier moment need a replay, which the old scene may not have.
+            if self.viewing.scene.layers != old_layers {
+                self.follow_past();
+            }
+        }
+        if stale.inspector {
+            self.inspect();
+        }
+    }
+
+    /// Selects the frame at the timeline's cursor, or else the newest one.
+    pub(super) fn look(&mut self) {
+        let frame = match self.playback.cursor {
+            // The previous run stays on the screen while its successor is replayed.
+            None if self.runs.before.is_some() => return,
+            None => self.runs.shown.timeline().newest(),
+            Some(moment) => {
+                self.leave_screen();
+                self.runs.shown.timeline().seek(moment)
+            }
+        };
+        let frame = frame.expect("a run has recorded its beginning").clone();
+
+        let marker_count = self.runs.shown.timeline().marks().len();
+        let old_marker_count = self.side_texts.seen_marks.replace(marker_count);
+        if frame == self.frame && old_marker_count == Some(marker_count) {
+            self.invalidate(Derived::Inspector);
+        } else {
+            self.frame = frame;
+            self.invalidate(Derived::All);
+        }
+    }
+
+    /// Finds the Regions in which the clusters differ, and the moment from which the clusters are
+    /// shown side by side.
+    fn refresh_differences(&mut self) {
+        if let [first, others @ ..] = self.frame.worlds.as_slice() {
+            let mut differing = SortedSet::new();
+            for other in others {
+                differing.append(&mut differing_rows(&first.matrix, &other.matrix));
+            }
+            if differing != *self.differing {
+                self.differing = Rc::new(differing);
+            }
+        }
+        self.viewing.split.search(self.runs.on_screen().timeline());
+    }
+
+    /// Updates the texts of the panels that are about to be drawn. Hidden panels are skipped, and
+    /// so are all panels while the visitor drags the timeline.
+    pub(super) fn fill_panels(&mut self) {
+        if self.playback.is_scrubbing() {
+            return;
+        }
+        let is_lab = self.mode == Mode::Lab;
+        let shows_log = if is_lab { self.side.tab == Tab::Log } else { self.has_console() };
+        let session = self.runs.on_screen();
+        if is_lab && self.side.shows_tools {
+            self.side_texts.update_marks(session, &self.frame, self.lang);
+        }
+        if is_lab && self.side.tab == Tab::Story {
+            self.side_texts.update_events(session, &self.frame, self.lang);
+        }
+        if shows_log {
+            self.side_texts.update_logs(session, &self.frame, self.lang, self.settings.log_filter);
+        }
+    }
+}

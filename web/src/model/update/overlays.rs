@@ -1,0 +1,106 @@
+//! Passes messages to the context menu and the command palette, and carries out their requests.
+
+use sim::StoreId;
+use view::EntityRef;
+use view::control::actions::name_of;
+
+use crate::model::menu::{MenuRequest, Place};
+use crate::model::overlays::OverlayContext;
+use crate::model::palette::{PaletteContext, PaletteMsg, PaletteRequest};
+use crate::model::{Effect, Mode, Model, OverlayMsg, Submission, Update};
+
+impl Model {
+    pub(super) fn use_overlays(&mut self, msg: OverlayMsg) -> Update {
+        match msg {
+            OverlayMsg::Menu(msg) => {
+                let context = self.overlay_context();
+                let request = self.overlays.update_menu(msg, &context);
+                self.handle_menu_request(request)
+            }
+            OverlayMsg::Palette(msg) => self.handle_palette(msg),
+        }
+    }
+
+    pub(in crate::model) fn overlay_context(&self) -> OverlayContext {
+        OverlayContext {
+            frame: self.frame.clone(),
+            target: self.target(),
+            selected: self.selected,
+            open_region: self.viewing.scene.region(),
+            allowed: self.allowed,
+            is_lab: self.mode == Mode::Lab,
+            lang: self.lang,
+        }
+    }
+
+    /// Selects an entity, and opens its menu.
+    pub(super) fn open_menu(&mut self, entity: EntityRef, place: Place) -> Update {
+        let context = self.overlay_context();
+        let request = self.overlays.open_menu(Some(entity), place, &context);
+        self.handle_menu_request(request)
+    }
+
+    pub(super) fn open_group_menu(&mut self, stores: &[StoreId], place: Place) -> Update {
+        let context = self.overlay_context();
+        self.overlays.open_group_menu(stores, place, &context);
+        Update::redraw()
+    }
+
+    /// Does what the context menu has asked for after a message.
+    fn handle_menu_request(&mut self, request: MenuRequest) -> Update {
+        match request {
+            MenuRequest::Ignore => return Update::nothing(),
+            MenuRequest::Redraw => {}
+            MenuRequest::Select(entity) => self.select(Some(entity)),
+            MenuRequest::Close => self.close_menu(),
+            MenuRequest::Explain(question) => {
+                self.close_menu();
+                return self.explain(question);
+            }
+            MenuRequest::OpenRegion(region) => {
+                self.close_menu();
+                self.open_region(region);
+            }
+            MenuRequest::Submit(submission) => {
+                self.close_menu();
+                return self.submit(submission);
+            }
+        }
+        Update::redraw()
+    }
+
+    /// Closes the menu. A selection outlasts it only in the lab, whose inspectors show it.
+    fn close_menu(&mut self) {
+        self.overlays.menu = None;
+        if self.mode != Mode::Lab {
+            self.selected = None;
+        }
+    }
+
+    /// Passes a message to the palette, and carries out what the visitor has chosen in it.
+    fn handle_palette(&mut self, msg: PaletteMsg) -> Update {
+        let context = PaletteContext {
+            page: self.overlay_context(),
+            focused_region: self.focus(),
+            incidents: &self.incidents,
+            settings: &self.settings,
+        };
+        let mut update = match self.overlays.update_palette(msg, &context) {
+            PaletteRequest::Ignore => return Update::nothing(),
+            PaletteRequest::Redraw => return Update::redraw(),
+            PaletteRequest::SubmitForm(line) => return self.submit(Submission::Text(line)),
+            PaletteRequest::ChoseAction(Some(submission)) => self.submit(submission),
+            PaletteRequest::ChoseAction(None) => Update::redraw(),
+            PaletteRequest::ChoseMsg(msg) => {
+                Update { redraw: true, effects: vec![Effect::Then(msg)] }
+            }
+        };
+        update.effects.insert(0, self.overlays.persist_recent());
+        update
+    }
+
+    /// The name of the selected entity, or of the cluster if nothing is selected.
+    pub(crate) fn held_name(&self) -> String {
+        name_of(self.world(0), self.selected, self.lang)
+    }
+}
